@@ -22,18 +22,18 @@ import java.util.concurrent.CompletionStage;
  */
 public interface Checkpoint {
 
-	/** The maximum size of a checkpoint's text, in bytes of UTF-8. */
+	/** The maximum size of a checkpoint's value, in bytes of UTF-8. */
 	int MAX_BYTES = 1024;
 
 	/** The longest time for which the store keeps a checkpoint. */
 	Duration MAX_RETENTION = Duration.ofDays(36_500);
 
 	/**
-	 * Reads the text that this holder or an earlier holder saved last. The call blocks
+	 * Reads the value that this holder or an earlier holder saved last. The call blocks
 	 * until the store has answered, which usually takes one round trip, or until it times
 	 * out.
-	 * @return the text and its age, or empty if no text was saved or its retention has
-	 * passed
+	 * @return the saved value and its age, or empty if no value was saved or its
+	 * retention has passed
 	 * @throws LeaseLostException if the lease is no longer held
 	 * @throws QuorumUnavailableException if the store is unavailable
 	 */
@@ -47,17 +47,17 @@ public interface Checkpoint {
 	CompletionStage<Optional<Saved>> readAsync();
 
 	/**
-	 * Saves a text, which replaces the previous text. The call blocks until the store has
-	 * answered, which usually takes one round trip, or until it times out.
+	 * Saves a value, which replaces the previous value. The call blocks until the store
+	 * has answered, which usually takes one round trip, or until it times out.
 	 * <p>
-	 * After this method has returned, every later holder reads this text or a newer text,
-	 * unless the store loses its data. A Redis server needs persistence to keep
+	 * After this method has returned, every later holder reads this value or a newer
+	 * value, unless the store loses its data. A Redis server needs persistence to keep
 	 * checkpoints across a restart. If this method throws an exception, the next holder
-	 * may read either the previous text or the given text.
-	 * @param text the text, at most {@value #MAX_BYTES} bytes in UTF-8
-	 * @param retention how long the store keeps the text, between one millisecond and a
+	 * may read either the previous value or the given value.
+	 * @param text the value, at most {@value #MAX_BYTES} bytes in UTF-8
+	 * @param retention how long the store keeps the value, between one millisecond and a
 	 * hundred years
-	 * @throws IllegalArgumentException if the text is too long, or the retention is out
+	 * @throws IllegalArgumentException if the value is too long, or the retention is out
 	 * of range
 	 * @throws LeaseLostException if the lease is no longer held
 	 * @throws QuorumUnavailableException if the store did not confirm the save
@@ -66,11 +66,11 @@ public interface Checkpoint {
 
 	/**
 	 * The asynchronous variant of {@link #save}.
-	 * @param text the text, at most {@value #MAX_BYTES} bytes in UTF-8
-	 * @param retention how long the store keeps the text
-	 * @return a stage that completes when the text is saved, or with one of the
+	 * @param text the value, at most {@value #MAX_BYTES} bytes in UTF-8
+	 * @param retention how long the store keeps the value
+	 * @return a stage that completes when the value is saved, or with one of the
 	 * exceptions of {@link #save}
-	 * @throws IllegalArgumentException if the text is too long, or the retention is out
+	 * @throws IllegalArgumentException if the value is too long, or the retention is out
 	 * of range
 	 */
 	CompletionStage<Void> saveAsync(String text, Duration retention);
@@ -78,8 +78,8 @@ public interface Checkpoint {
 	/**
 	 * The content of a checkpoint.
 	 *
-	 * @param text the text that was saved
-	 * @param age how long ago the text was saved. The store measures this with its own
+	 * @param text the value that was saved
+	 * @param age how long ago the value was saved. The store measures this with its own
 	 * clock, so the clocks of the instances do not matter
 	 */
 	record Saved(String text, Duration age) {

@@ -35,9 +35,9 @@ package io.quorumlock;
  * that key left, so they starve if those 32 read all the time. Their
  * {@link LockNotAcquiredException} names this limit. An instance counts once for each
  * lease time that its readers use.
- * <li>Each instance reads under one of 32 seats, and two instances that have never read
- * one key at the same time may both choose the same seat. If both wait for a writer, one
- * of them then has to wait for the next writer too. If one of them freezes in a
+ * <li>Each instance reads under one of 32 reader slots, and two instances that have never
+ * read one key at the same time may both choose the same slot. If both wait for a writer,
+ * one of them then has to wait for the next writer too. If one of them freezes in a
  * transaction, the fenced transactions of the other wait for it.
  * <li>At most 16 writers of an instance ask the store at the same time, not counting
  * those that hold a lock or wait for its holders. Further writers wait for their turn,

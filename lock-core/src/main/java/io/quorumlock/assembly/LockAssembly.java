@@ -114,7 +114,7 @@ public final class LockAssembly {
 			QuorumLockManager manager = new QuorumLockManager(nodes, this.settings, Ticker.system(), thread,
 					Entropy.system(), Objects.requireNonNullElse(this.callbacks, ownCallbacks));
 			this.firstUse.accept(manager);
-			// Until this instance has a roll, its leases would be short
+			// Until this instance has a membership view, its leases would be short
 			manager.engine().rollCall().introduction().join();
 			return manager.onClose(close);
 		});

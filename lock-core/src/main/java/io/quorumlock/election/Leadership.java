@@ -51,7 +51,7 @@ public interface Leadership {
 
 	/**
 	 * Returns the last known leader, without contacting the store. If this instance does
-	 * not campaign for the role, the first call starts to watch the role in the
+	 * not campaign for the role, the first call starts to track the role's leader in the
 	 * background, and may return an empty result.
 	 * @return the leader, or empty if none is known
 	 */

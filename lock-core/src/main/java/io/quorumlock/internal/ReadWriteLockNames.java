@@ -10,20 +10,21 @@ import io.quorumlock.LockName;
 
 /**
  * Names the ordinary locks of which a read-write lock consists, besides the lock itself:
- * a <em>gate</em> and {@value #READER_SLOTS} <em>seats</em>. Their names contain an
- * {@code @}, so they cannot collide with a lock of the application. This class is
+ * a <em>gate</em> and {@value #READER_SLOTS} <em>reader slots</em>. Their names contain
+ * an {@code @}, so they cannot collide with a lock of the application. This class is
  * internal.
  */
 public final class ReadWriteLockNames {
 
 	/**
-	 * The number of seats. All instances must agree on it, so it cannot change without a
+	 * The number of slots. All instances must agree on it, so it cannot change without a
 	 * migration.
 	 */
 	public static final int READER_SLOTS = 32;
 
 	private static final String GATE = "gate";
 
+	/** In a stored name, "seat" stands for a reader slot. */
 	private static final String READER_SLOT = "seat-";
 
 	/** What may follow the {@code @} in a name. */
@@ -41,28 +42,28 @@ public final class ReadWriteLockNames {
 
 	/**
 	 * Returns a lock that the readers of one instance hold together.
-	 * @param number the number of the seat, from 1 to {@value #READER_SLOTS}
+	 * @param number the number of the slot, from 1 to {@value #READER_SLOTS}
 	 */
 	public static LockName readerSlot(LockName lock, int number) {
 		return renamed(lock, lock.name() + "@" + READER_SLOT + number);
 	}
 
-	/** Returns all seats of a lock, in the order of their numbers. */
+	/** Returns all slots of a lock, in the order of their numbers. */
 	public static List<LockName> readerSlots(LockName lock) {
 		return IntStream.rangeClosed(1, READER_SLOTS).mapToObj((number) -> readerSlot(lock, number)).toList();
 	}
 
-	/** Returns whether a lock is a gate or a seat. */
+	/** Returns whether a lock is a gate or a slot. */
 	public static boolean isPart(LockName lock) {
 		return lock.name().indexOf('@') > 0;
 	}
 
-	/** Returns the lock to which a gate or a seat belongs, and any other lock itself. */
+	/** Returns the lock to which a gate or a slot belongs, and any other lock itself. */
 	public static LockName whole(LockName lock) {
 		return isPart(lock) ? renamed(lock, withoutPart(lock.name())) : lock;
 	}
 
-	/** Removes the ending that makes a name that of a gate or a seat, if it has one. */
+	/** Removes the ending that makes a name that of a gate or a slot, if it has one. */
 	public static String withoutPart(String name) {
 		int mark = name.indexOf('@');
 		return (mark > 0 && PARTS.contains(name.substring(mark + 1))) ? name.substring(0, mark) : name;

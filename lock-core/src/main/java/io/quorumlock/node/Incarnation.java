@@ -46,7 +46,7 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	/** The channel on which a node announces a new incarnation. */
 	public static final String CHANNEL = "births";
 
-	/** The message that announces a new incarnation, or a change of its seal. */
+	/** The message that announces a new incarnation, or a change of its protocol flag. */
 	public static final String BORN = "born";
 
 	/**
@@ -61,7 +61,7 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	 */
 	private static final long NOT_KNOWN = NodeRules.LIMIT - 1;
 
-	/** Creates an incarnation that is not sealed. */
+	/** Creates an incarnation that is not flagged. */
 	public Incarnation(long startedAt, long votesFrom, long longestLeaseMillis, QuarantineCause cause) {
 		this(startedAt, votesFrom, longestLeaseMillis, cause, ProtocolFlag.NONE);
 	}
@@ -83,7 +83,7 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	/**
 	 * Returns when the quarantine ends, which is at the latest when the longest lease has
 	 * expired. {@link #votesFrom()} can be later than that, if a clock that was ahead has
-	 * raised the token floor, or if a roll call has lifted the quarantine.
+	 * raised the token floor, or if a roll call has ended the quarantine early.
 	 * @return the time in microseconds of the node's clock
 	 */
 	public long quarantineEnd() {
@@ -100,8 +100,9 @@ public record Incarnation(long startedAt, long votesFrom, long longestLeaseMilli
 	 * node that has lost its longest lease time takes it from whoever connects first. An
 	 * instance with a longer guard then waits by itself, while the others keep working.
 	 * <p>
-	 * Nobody waits longer than the node if a roll call has lifted the quarantine, if the
-	 * node has kept its lease time through a restart, or if it has voted from the start.
+	 * Nobody waits longer than the node if a roll call has ended the quarantine early, if
+	 * the node has kept its lease time through a restart, or if it has voted from the
+	 * start.
 	 * @return the time in microseconds of the node's clock
 	 */
 	public long quarantineEndFor(long guardMillis) {

@@ -39,7 +39,7 @@ public interface LeaseNode {
 	}
 
 	/**
-	 * Returns the ordinary event in which the server loses saved texts, such as "a
+	 * Returns the ordinary event in which the server loses saved values, such as "a
 	 * restart", or empty if there is none. Any thread may call this.
 	 */
 	default Optional<String> losesValuesIn() {
@@ -74,7 +74,7 @@ public interface LeaseNode {
 
 	/**
 	 * Returns whether this connection takes part in the roll call, and so may use a
-	 * {@linkplain ProtocolFlag sealed} node. A node that does not know yet returns
+	 * {@linkplain ProtocolFlag flagged} node. A node that does not know yet returns
 	 * {@code true}. The result may change to {@code false}, but never back. Any thread
 	 * may call this.
 	 */

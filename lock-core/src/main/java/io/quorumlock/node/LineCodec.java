@@ -10,14 +10,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes and reads the messages that nodes and instances exchange. A message consists of
- * words separated by single spaces, and its first word says what the other words mean.
+ * Encodes and decodes the one-line messages that nodes and instances exchange. A message
+ * consists of fields separated by single spaces, and its first field says what the other
+ * fields mean.
  */
 public final class LineCodec {
 
 	/**
 	 * The longest message that is accepted. It leaves room for any lock name and a few
-	 * more words.
+	 * more fields.
 	 */
 	private static final int MAX_LENGTH = 4096;
 
@@ -36,8 +37,8 @@ public final class LineCodec {
 	}
 
 	/**
-	 * Parses a message with the given reader. Anybody may publish on a channel, so a text
-	 * with too few, too many or invalid words yields {@code null} instead of an
+	 * Parses a message with the given reader. Anybody may publish on a channel, so a line
+	 * with too few, too many or invalid fields yields {@code null} instead of an
 	 * exception.
 	 */
 	public static <T> @Nullable T read(String text, Function<LineCodec, @Nullable T> reader) {

@@ -3,9 +3,11 @@ package io.quorumlock.node;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a beat leaves on a node. The store must write both parts together.
+ * What a heartbeat changes in the membership data of a node. The store must write both
+ * parts together.
  *
- * @param entry the entry of the beating instance, or {@code null} if it is removed
+ * @param entry the entry of the instance that has sent the heartbeat, or {@code null} if
+ * it is removed
  */
 public record MembershipChange(MembershipViewRecord record, @Nullable MembershipEntry entry) {
 }

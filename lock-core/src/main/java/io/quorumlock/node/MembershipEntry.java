@@ -7,7 +7,7 @@ package io.quorumlock.node;
  * @param incarnation the incarnation of the node in which the entry was created
  * @param enteredAt when the entry was created, in microseconds of the node's clock. An
  * entry that has expired gets a new time when it is created again
- * @param view the name of the roll that the instance has last taken or reported, or zero
+ * @param view the name of the view that the instance has last taken or reported, or zero
  * @param expiresAt when the entry expires, in milliseconds of the node's clock
  */
 public record MembershipEntry(long incarnation, long enteredAt, long view, long expiresAt) {

@@ -10,12 +10,13 @@ import io.quorumlock.node.Operation.Intent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node's share in the roll call: it hands out rolls while it votes, and counts the
- * reports while it is quarantined. The package {@code io.quorumlock.quorum.rollcall} has
- * the design note. Redis runs the same rules as {@code roll-rules.lua}.
+ * A node's part in the roll call: it hands out membership views while it votes, and
+ * counts the reports while it is quarantined. The package
+ * {@code io.quorumlock.quorum.rollcall} has the design note. Redis runs the same rules as
+ * {@code membership-rules.lua}.
  * <p>
- * An ordinary beat looks only at the {@link MembershipViewRecord} and at its own
- * {@link MembershipEntry}. The entries are counted when a roll begins, and when one of
+ * An ordinary heartbeat looks only at the {@link MembershipViewRecord} and at its own
+ * {@link MembershipEntry}. The entries are counted when a view begins, and when one of
  * them may have expired.
  * <p>
  * Some methods are overridable so that the simulation can shorten the times, and break
@@ -26,23 +27,24 @@ public class MembershipRules {
 	/** How long a newcomer counts a vote, and therefore how long a roll call takes. */
 	public static final Duration SHORT_TIME = Duration.ofSeconds(2);
 
-	/** How long a roll stays good, unless the restart guard is shorter. */
+	/** How long a view stays good, unless the restart guard is shorter. */
 	public static final Duration VIEW_TIME = Duration.ofSeconds(30);
 
 	/**
-	 * The channel on which a node announces that its roll has changed. A message has the
-	 * name of the roll, followed by {@link #CURRENT} or {@link #OUTDATED}.
+	 * The channel on which a node announces that its view has changed. A message has the
+	 * name of the view, followed by {@link #CURRENT} or {@link #OUTDATED}. In the name of
+	 * the channel, "roll" stands for the view.
 	 */
 	public static final String CHANNEL = "rolls";
 
-	/** The last word of the announcement of a new roll. */
+	/** The last field of the announcement of a new view. */
 	public static final String CURRENT = "current";
 
-	/** The last word of the announcement that a roll should be given up. */
+	/** The last field of the announcement that a view should be given up. */
 	public static final String OUTDATED = "outdated";
 
 	/**
-	 * Entries and rolls are held for this fraction longer than necessary, so that a
+	 * Entries and views are held for this fraction longer than necessary, so that a
 	 * database can prolong them just before it reads them.
 	 */
 	private static final int SLACK = 300;
@@ -52,15 +54,15 @@ public class MembershipRules {
 		return millis + millis / SLACK;
 	}
 
-	/** Returns how long a roll stays good for an instance with a restart guard. */
+	/** Returns how long a view stays good for an instance with a restart guard. */
 	public static long viewMillis(long guardMillis) {
 		return Math.min(guardMillis, VIEW_TIME.toMillis());
 	}
 
 	/**
-	 * Creates the entry of a beat, unless it has one. A store must apply this decision,
-	 * and make it visible to all other instances, before it reads the state on which the
-	 * beat itself is decided.
+	 * Creates the entry of a heartbeat, unless it has one. A store must apply this
+	 * decision, and make it visible to all other instances, before it reads the state on
+	 * which the heartbeat itself is decided.
 	 * @return the decision, or {@code null} if the instance has an entry
 	 */
 	public final @Nullable NodeDecision enter(Operation.Heartbeat heartbeat, NodeState node) {
@@ -81,11 +83,11 @@ public class MembershipRules {
 	}
 
 	/**
-	 * Decides a beat of an instance that has {@linkplain #enter entered}.
-	 * @param incarnation the incarnation after the beat has told its restart guard
+	 * Decides a heartbeat of an instance that has {@linkplain #enter entered}.
+	 * @param incarnation the incarnation after the heartbeat has told its restart guard
 	 * @param isComplete whether only instances of this roll call can be using the node
 	 * @param votesForInstance whether the quarantine is over for the restart guard of the
-	 * beat, which may be longer than the one for which the node has waited
+	 * heartbeat, which may be longer than the one for which the node has waited
 	 */
 	final Outcome heartbeat(Operation.Heartbeat heartbeat, Incarnation incarnation, boolean isComplete,
 			boolean votesForInstance, NodeState node) {
@@ -143,7 +145,7 @@ public class MembershipRules {
 		return record.outdated();
 	}
 
-	/** In a quarantine, the entries of instances with a good roll may be missing. */
+	/** In a quarantine, the entries of instances with a good view may be missing. */
 	protected boolean handsOut(boolean votes) {
 		return votes;
 	}
@@ -160,45 +162,45 @@ public class MembershipRules {
 		return counted.equals(reported);
 	}
 
-	/** Returns whether all members of a roll have reported it. */
+	/** Returns whether all members of a view have reported it. */
 	protected boolean isBack(MembershipViewRecord record) {
 		return record.takers() > 0 && record.takers() >= record.view().members();
 	}
 
 	/**
-	 * Returns the record after a lift. The reported roll stays, as outdated and taken by
-	 * all, because its members would report it again after the next loss.
+	 * Returns the record after an early end. The reported view stays, as outdated and
+	 * taken by all, because its members would report it again after the next loss.
 	 */
 	protected MembershipViewRecord adopted(MembershipViewRecord reported) {
 		return reported;
 	}
 
-	/** Returns whether a beat gives up the roll, by naming it or by leaving. */
+	/** Returns whether a heartbeat gives up the view, by naming it or by leaving. */
 	protected boolean givesUp(Operation.Heartbeat heartbeat, MembershipViewRecord record, MembershipEntry entry) {
 		long name = record.view().name();
 		return heartbeat.givenUp() == name || (heartbeat.intent() != Intent.STAYS && entry.view() == name);
 	}
 
-	/** Returns whether an instance is asked to give up an outdated roll. */
+	/** Returns whether an instance is asked to give up an outdated view. */
 	protected boolean mayGiveUp(MembershipViewRecord record, MembershipEntry entry) {
 		return entry.view() != 0 && entry.view() == record.view().name();
 	}
 
-	/** Returns whether an outdated roll can no longer end a quarantine. */
+	/** Returns whether an outdated view can no longer end a quarantine. */
 	protected boolean isVoid(MembershipViewRecord record, long nowMillis) {
 		return record.state() == State.GIVEN_UP || record.takers() < record.view().members()
 				|| record.goodUntil() <= nowMillis;
 	}
 
 	/**
-	 * Returns whether a roll may end a quarantine. Nobody could give up the roll of a
+	 * Returns whether a view may end a quarantine. Nobody could give up the view of a
 	 * lone instance that was killed, so its successor would have to wait.
 	 */
 	protected boolean isGood(MembershipView view, boolean isComplete) {
 		return isComplete && view.members() > 1;
 	}
 
-	/** Returns until when a roll may be good, after it was handed out as good. */
+	/** Returns until when a view may be good, after it was handed out as good. */
 	protected long goodUntil(MembershipViewRecord record, long viewMillis, NodeState node) {
 		return prolonged(record.goodUntil(), viewMillis, node);
 	}
@@ -218,7 +220,7 @@ public class MembershipRules {
 	}
 
 	/**
-	 * What a beat has done to the roll.
+	 * What a heartbeat has done to the view.
 	 *
 	 * @param enteredAt see {@link MembershipEntry#enteredAt()}
 	 * @param earlyEnds whether the quarantine ends
@@ -227,7 +229,7 @@ public class MembershipRules {
 			List<NodeDecision.Message> messages) {
 	}
 
-	/** The record and the entry while one beat changes them. */
+	/** The record and the entry while one heartbeat changes them. */
 	private final class Turn {
 
 		private final Operation.Heartbeat heartbeat;
@@ -245,7 +247,7 @@ public class MembershipRules {
 			this.entry = Objects.requireNonNull(node.entry(heartbeat.id()));
 		}
 
-		/** Counts a report. Of several rolls, only the newest can still be complete. */
+		/** Counts a report. Of several views, only the newest can still be complete. */
 		void report(MembershipView reported) {
 			if (reported.name() > this.record.view().name() && !isBack(this.record)) {
 				this.record = this.record.replacedBy(reported, State.OUTDATED, 0);
@@ -255,7 +257,7 @@ public class MembershipRules {
 			}
 		}
 
-		/** Notices expired entries, and replaces a roll that is void. */
+		/** Notices expired entries, and replaces a view that is void. */
 		void keepUpToDate(ProtocolFlag protocolFlag) {
 			MemberCount present = null;
 			if (this.record.state() == State.CURRENT && this.record.recountAt() <= this.node.nowMillis()) {
@@ -291,8 +293,8 @@ public class MembershipRules {
 		}
 
 		/**
-		 * Returns the entry after the beat. An instance that leaves a quarantined node
-		 * without having reported keeps it for a moment, in order to report.
+		 * Returns the entry after the heartbeat. An instance that leaves a quarantined
+		 * node without having reported keeps it for a moment, in order to report.
 		 */
 		@Nullable MembershipEntry remainingEntry(boolean votes) {
 			if (this.heartbeat.intent() != Intent.LEAVES) {

@@ -1,13 +1,13 @@
 package io.quorumlock.node;
 
 /**
- * What a node stores about its one roll. In a quarantine, this is the newest roll that an
- * instance has reported. All times are milliseconds of the node's clock.
+ * What a node stores about its one membership view. In a quarantine, this is the newest
+ * view that an instance has reported. All times are milliseconds of the node's clock.
  *
  * @param incarnation the incarnation of the node in which the record counts
- * @param calledAt when the first beat of that incarnation arrived
- * @param takers how many members have taken or reported the roll
- * @param goodUntil until when a member may consider the roll good, or zero if none does
+ * @param calledAt when the first heartbeat of that incarnation arrived
+ * @param takers how many members have taken or reported the view
+ * @param goodUntil until when a member may consider the view good, or zero if none does
  * @param recountAt when the first of the entries may expire
  */
 public record MembershipViewRecord(long incarnation, long calledAt, MembershipView view, State state, int takers,
@@ -18,7 +18,7 @@ public record MembershipViewRecord(long incarnation, long calledAt, MembershipVi
 		return new MembershipViewRecord(incarnation, nowMillis, MembershipView.NONE, State.GIVEN_UP, 0, 0, 0);
 	}
 
-	/** Returns the record of another roll, which nobody has taken yet. */
+	/** Returns the record of another view, which nobody has taken yet. */
 	MembershipViewRecord replacedBy(MembershipView next, State nextState, long firstExpiry) {
 		return new MembershipViewRecord(this.incarnation, this.calledAt, next, nextState, 0, 0, firstExpiry);
 	}
@@ -42,16 +42,16 @@ public record MembershipViewRecord(long incarnation, long calledAt, MembershipVi
 				this.goodUntil, firstExpiry);
 	}
 
-	/** Whether the roll still stands for the instances that use the node. */
+	/** Whether the view still stands for the instances that use the node. */
 	public enum State {
 
 		/** The members are exactly the instances that have an entry. */
 		CURRENT,
 
-		/** An entry has been created or removed since the roll began. */
+		/** An entry has been created or removed since the view began. */
 		OUTDATED,
 
-		/** A member has promised not to report the roll after a later loss. */
+		/** A member has promised not to report the view after a later loss. */
 		GIVEN_UP
 
 	}

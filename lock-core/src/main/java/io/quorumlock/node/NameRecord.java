@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * of its clock
  * @param queue the leases that wait for the name, in the order in which they get it
  * @param queueKeptUntil when the node forgets the queue, in milliseconds of its clock
- * @param savedValues the texts that holders have saved, by key
+ * @param savedValues the values that holders have saved, by key
  */
 public record NameRecord(long highestToken, @Nullable Grant grant, long keptUntil, List<Waiter> queue,
 		long queueKeptUntil, Map<String, Value> savedValues) {
@@ -78,8 +78,8 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 	}
 
 	/**
-	 * Returns the text that was saved last with a key, or an empty entry if there is none
-	 * or its retention has passed.
+	 * Returns the value that was saved last with a key, or an empty entry if there is
+	 * none or its retention has passed.
 	 */
 	Value value(String key, long nowMillis) {
 		Value found = this.savedValues.get(key);
@@ -87,9 +87,9 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 	}
 
 	/**
-	 * A saved text.
+	 * A saved value.
 	 *
-	 * @param keptUntil when the node forgets the text, in milliseconds of its clock
+	 * @param keptUntil when the node forgets the value, in milliseconds of its clock
 	 */
 	public record Value(SavedValue saved, long keptUntil) {
 	}

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param session the new record of the operation's session, or {@code null} if it is
  * unchanged. The store may delete the record once it has expired
  * @param incarnation the new state of the incarnation, or {@code null} if it is unchanged
- * @param metadata the new notes of the node, or {@code null} if they are unchanged. The
+ * @param metadata the new metadata of the node, or {@code null} if it is unchanged. The
  * store must write them together with the incarnation, and only if neither has changed
- * @param view what a beat leaves of the roll call, or {@code null} for other operations
+ * @param view what a heartbeat leaves of the roll call, or {@code null} for other
+ * operations
  * @param messages the messages to publish, in this order
  */
 public record NodeDecision(Answer answer, @Nullable NameRecord name, @Nullable SessionRecord session,

@@ -123,8 +123,8 @@ public class NodeRules {
 	}
 
 	/**
-	 * Compares the stored mark with the mark that the server would write now. Returns why
-	 * the node may have lost data, or {@code null} if it has lost none.
+	 * Compares the stored incarnation marker with the marker that the server would write
+	 * now. Returns why the node may have lost data, or {@code null} if it has lost none.
 	 */
 	public @Nullable QuarantineCause forgotten(@Nullable IncarnationMarker marker, IncarnationMarker genuine) {
 		if (marker == null) {
@@ -388,7 +388,7 @@ public class NodeRules {
 	}
 
 	/**
-	 * Only the owner may save and read texts. Once the next owner has read a text, a
+	 * Only the owner may save and read values. Once the next owner has read a value, a
 	 * former owner can therefore no longer change it.
 	 */
 	private boolean isAskingOwner(SessionId session, long lease, long connection, NameRecord name, NodeState node) {

@@ -35,8 +35,8 @@ public interface NodeState {
 	boolean listens(String replyChannel);
 
 	/**
-	 * Returns the notes of the present incarnation, or {@code null} if a version that
-	 * writes none has used the node. On a store that keeps no notes, the longest lease
+	 * Returns the metadata of the present incarnation, or {@code null} if a version that
+	 * writes none has used the node. On a store that keeps no metadata, the longest lease
 	 * time never falls.
 	 */
 	default @Nullable NodeMetadata metadata() {
@@ -44,16 +44,16 @@ public interface NodeState {
 	}
 
 	/**
-	 * Returns the record of the roll, which may be of a former incarnation, or
-	 * {@code null} if there is none. Only a beat asks for it, and for the entries.
+	 * Returns the record of the membership view, which may be of a former incarnation, or
+	 * {@code null} if there is none. Only a heartbeat asks for it, and for the entries.
 	 */
 	default @Nullable MembershipViewRecord view() {
 		return null;
 	}
 
 	/**
-	 * Returns the entry of the beating instance, which may no longer count, or
-	 * {@code null} if there is none.
+	 * Returns the entry of the instance that has sent the heartbeat, which may no longer
+	 * count, or {@code null} if there is none.
 	 */
 	default @Nullable MembershipEntry entry(String id) {
 		return null;
@@ -76,8 +76,8 @@ public interface NodeState {
 	}
 
 	/**
-	 * Returns whether a living session is not {@linkplain SessionId#isInRollCall() on the
-	 * roll}.
+	 * Returns whether a living session is not {@linkplain SessionId#isInRollCall() in the
+	 * roll call}.
 	 */
 	default boolean hasSessionsOutsideRollCall() {
 		return true;

@@ -42,14 +42,16 @@ public sealed interface Operation {
 
 	/**
 	 * Does what a status query does, and takes the instance's turn in the roll call, as
-	 * {@link MembershipRules} describes. The node also {@linkplain ProtocolFlag seals}
-	 * itself if it may. The answer is {@link Answer.RollCallStatus}. If the connection
-	 * does not take part in the roll call, only the status query is run, and answered.
+	 * {@link MembershipRules} describes. The node also sets its {@linkplain ProtocolFlag
+	 * protocol flag} if it may. The answer is {@link Answer.RollCallStatus}. If the
+	 * connection does not take part in the roll call, only the status query is run, and
+	 * answered.
 	 *
 	 * @param status its restart guard must be positive, and is how long the entry lasts
 	 * @param id the id of the instance's entry, which has only letters and digits
-	 * @param givenUp the name of a roll that the instance has given up, or zero
-	 * @param unflaggedMillis how long the node should stay unsealed, as far as the
+	 * @param givenUp the name of a membership view that the instance has given up, or
+	 * zero
+	 * @param unflaggedMillis how long the node should stay unflagged, as far as the
 	 * instance remembers. The node may have forgotten that
 	 */
 	record Heartbeat(QueryStatus status, String id, Intent intent, long givenUp, Report report,
@@ -58,7 +60,7 @@ public sealed interface Operation {
 		/** Leaves out the id, with which anybody could report for the instance. */
 		@Override
 		public String toString() {
-			return "Beat[status=%s, intent=%s, givenUp=%d, report=%s, unsealedMillis=%d]".formatted(this.status,
+			return "Heartbeat[status=%s, intent=%s, givenUp=%d, report=%s, unflaggedMillis=%d]".formatted(this.status,
 					this.intent, this.givenUp, this.report, this.unflaggedMillis);
 		}
 
@@ -80,13 +82,13 @@ public sealed interface Operation {
 
 	/**
 	 * An instance's statement that it counts no vote from before the present incarnation,
-	 * and that its roll was good when the incarnation began.
+	 * and that its view was good when the incarnation began.
 	 *
 	 * @param enteredAt identifies the instance's first entry in that incarnation
 	 */
 	record Report(MembershipView view, long enteredAt) {
 
-		/** Stands in for a missing report. */
+		/** Takes the place of a missing report. */
 		public static final Report NONE = new Report(MembershipView.NONE, 0);
 
 	}
@@ -220,29 +222,29 @@ public sealed interface Operation {
 	}
 
 	/**
-	 * Saves a text with a name, if the given lease owns the name. The answer is
-	 * {@link Answer.Ok} or {@link Answer.NotOwner}. The node ignores a text that is older
-	 * than the text that it has.
+	 * Saves a value with a name, if the given lease owns the name. The answer is
+	 * {@link Answer.Ok} or {@link Answer.NotOwner}. The node ignores a value that is
+	 * older than the value that it has.
 	 *
-	 * @param key distinguishes the text from other texts of the same name. It has no
+	 * @param key distinguishes the value from other values of the same name. It has no
 	 * slashes
-	 * @param retentionMillis how long the node keeps the text
+	 * @param retentionMillis how long the node keeps the value
 	 */
 	record SaveValue(SessionId session, long lease, String name, String key, SavedValue value,
 			long retentionMillis) implements Operation {
 	}
 
 	/**
-	 * Reads the text that was saved last with a name, if the given lease owns the name.
+	 * Reads the value that was saved last with a name, if the given lease owns the name.
 	 * The answer is {@link Answer.Saved} or {@link Answer.NotOwner}.
 	 *
-	 * @param key distinguishes the text from other texts of the same name
+	 * @param key distinguishes the value from other values of the same name
 	 */
 	record ReadValue(SessionId session, long lease, String name, String key) implements Operation {
 	}
 
 	/**
-	 * Reads a saved text without owning the name, so the text may change at any moment.
+	 * Reads a saved value without owning the name, so the value may change at any moment.
 	 * The answer is {@link Answer.Saved}.
 	 */
 	record QueryValue(String name, String key) implements Operation {

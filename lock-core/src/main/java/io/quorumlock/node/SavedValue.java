@@ -7,15 +7,15 @@ import java.util.Comparator;
  * The token and the revision put all saves in order.
  *
  * @param token the fencing token of the holder, or zero if nothing was saved
- * @param revision how many texts the holder had saved before this text
+ * @param revision how many values the holder had saved before this value
  */
 public record SavedValue(long token, long revision, String value) implements Comparable<SavedValue> {
 
-	/** The value for a key with which no text was saved. */
+	/** The result for a key with which no value was saved. */
 	public static final SavedValue NONE = new SavedValue(0, 0, "");
 
 	/**
-	 * The prefix of the keys with which jobs save their runs. Those texts may be longer
+	 * The prefix of the keys with which jobs save their runs. Those values may be longer
 	 * than a checkpoint.
 	 */
 	public static final String RUNS = "@runs:";
@@ -29,7 +29,7 @@ public record SavedValue(long token, long revision, String value) implements Com
 		return this.token > 0;
 	}
 
-	/** Compares two texts by the order in which they were saved. */
+	/** Compares two values by the order in which they were saved. */
 	@Override
 	public int compareTo(SavedValue other) {
 		return ORDER.compare(this, other);

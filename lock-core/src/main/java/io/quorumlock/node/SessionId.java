@@ -11,7 +11,8 @@ public final class SessionId {
 
 	/**
 	 * The beginning of the ids of sessions that are subject to the roll call. Version 0.4
-	 * uses {@code r.} for its own roll call, whose instances are not on our rolls.
+	 * uses {@code r.} for its own roll call, whose instances are not members of our
+	 * membership views.
 	 */
 	public static final String IN_ROLL_CALL = "m.";
 
@@ -32,7 +33,8 @@ public final class SessionId {
 
 	/**
 	 * Returns whether the session is subject to the roll call. The instance of any other
-	 * session counts its votes for the whole lease time, without being on a roll.
+	 * session counts its votes for the whole lease time, without being a member of a
+	 * view.
 	 */
 	public boolean isInRollCall() {
 		return this.value.startsWith(IN_ROLL_CALL);

@@ -8,18 +8,20 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The part of the {@link NodeRules} that concerns the node as a whole: how long its
- * quarantine lasts, and when it gets its {@link ProtocolFlag}. The rest of a beat is left
- * to the {@link MembershipRules}.
+ * quarantine lasts, and when it gets its {@link ProtocolFlag}. The rest of a heartbeat is
+ * left to the {@link MembershipRules}.
  * <p>
  * The longest lease time falls when no instance can still hold such a lease. Each
- * instance tells its restart guard with every renewal. The node notes until when the
+ * instance tells its restart guard with every renewal. The node records until when the
  * longest of these times is needed, and which time is the next longest.
  * <p>
  * Some methods are overridable so that tests can break one rule at a time.
  */
 public class StatusRules {
 
-	/** How long a node stays unsealed after an instance without the roll call used it. */
+	/**
+	 * How long a node stays unflagged after an instance without the roll call used it.
+	 */
 	public static final long UNFLAGGED_MILLIS = TimeUnit.DAYS.toMillis(1);
 
 	/**
@@ -28,14 +30,16 @@ public class StatusRules {
 	 */
 	private static final int GUARD_SLACK = 30;
 
-	/** The time for sealing is only moved by more than this fraction of the wait. */
+	/**
+	 * The time for setting the flag is only moved by more than this fraction of the wait.
+	 */
 	private static final int FLAG_SLACK = 1440;
 
 	private static final MembershipRules MEMBERSHIP_RULES = new MembershipRules();
 
 	/**
-	 * Returns the notes with which an incarnation begins.
-	 * @param former the notes of the former incarnation, if it has any
+	 * Returns the metadata with which an incarnation begins.
+	 * @param former the metadata of the former incarnation, if it has any
 	 * @param hadIncarnation whether a former incarnation is stored
 	 * @param takesPart whether the connection that begins the incarnation takes part in
 	 * the roll call
@@ -48,7 +52,7 @@ public class StatusRules {
 		return new NodeMetadata(0, 0, (former != null) ? former.flaggableFrom() : 0);
 	}
 
-	/** Returns the rules for the roll. */
+	/** Returns the rules for the membership view. */
 	public MembershipRules membershipRules() {
 		return MEMBERSHIP_RULES;
 	}
@@ -60,8 +64,9 @@ public class StatusRules {
 	}
 
 	/**
-	 * Runs a beat, and seals the node if it may be sealed. The beat counts the seal as it
-	 * was read, because a session may be opened while a database stores the seal.
+	 * Runs a heartbeat, and flags the node if it may be flagged. The heartbeat counts the
+	 * flag as it was read, because a session may be opened while a database stores the
+	 * flag.
 	 */
 	final NodeDecision heartbeat(Operation.Heartbeat heartbeat, NodeState node) {
 		Told told = tell(heartbeat.status(), node);
@@ -72,9 +77,9 @@ public class StatusRules {
 		boolean hasOthers = hasStrangers || (!protocolFlag.isPresent() && node.hasLegacyEntries());
 		NodeMetadata metadata = postponeFlag((told.metadata() != null) ? told.metadata() : metadataOf(node), heartbeat,
 				hasOthers, node);
-		// The seal comes one entry's life early, so that version 0.4, which reads the
-		// same notes, cannot seal the node first while the entry lasts. Half of the wait
-		// always remains, or an older instance would break one seal after the other
+		// The flag comes one entry's life early, so that version 0.4, which reads the
+		// same metadata, cannot flag the node first while the entry lasts. Half of the
+		// wait always remains, or an older instance would break one flag after the other
 		long untilFlag = metadata.flaggableFrom() - node.nowMillis();
 		boolean isDue = untilFlag <= Math.min(MembershipRules.heldMillis(guardMillis), unflaggedMillis() / 2);
 		boolean isComplete = isComplete(protocolFlag, hasStrangers);
@@ -101,8 +106,8 @@ public class StatusRules {
 	}
 
 	/**
-	 * Keeps the node unsealed for a day after a released version has used it. The seal of
-	 * version 0.4 counts as such a use, at the time when this version first found it.
+	 * Keeps the node unflagged for a day after a released version has used it. The flag
+	 * of version 0.4 counts as such a use, at the time when this version first found it.
 	 */
 	private NodeMetadata postponeFlag(NodeMetadata metadata, Operation.Heartbeat heartbeat, boolean hasOthers,
 			NodeState node) {
@@ -141,7 +146,8 @@ public class StatusRules {
 	}
 
 	/**
-	 * Returns for how long the notes hold a lease time that the node has just been told.
+	 * Returns for how long the metadata holds a lease time that the node has just been
+	 * told.
 	 */
 	public static long heldMillis(long guardMillis) {
 		return guardMillis + guardMillis / GUARD_SLACK;
@@ -150,7 +156,7 @@ public class StatusRules {
 	/**
 	 * Returns whether the longest lease time may fall. The leases of a former incarnation
 	 * must have ended too, and the clock must have passed the token floor, which the next
-	 * incarnation would otherwise set lower. Older versions write no notes, but their
+	 * incarnation would otherwise set lower. Older versions write no metadata, but their
 	 * sessions show what they need.
 	 */
 	protected boolean mayFall(Incarnation incarnation, NodeMetadata metadata, long nextMillis, NodeState node) {
@@ -161,7 +167,8 @@ public class StatusRules {
 	}
 
 	/**
-	 * Returns the notes, or what must be assumed if an older version has used the node.
+	 * Returns the metadata, or what must be assumed if an older version has used the
+	 * node.
 	 */
 	private NodeMetadata metadataOf(NodeState node) {
 		NodeMetadata metadata = node.metadata();
@@ -208,7 +215,7 @@ public class StatusRules {
 	/**
 	 * The node after it was told a restart guard.
 	 *
-	 * @param metadata the notes, or {@code null} if the node knows no lease time
+	 * @param metadata the metadata, or {@code null} if the node knows no lease time
 	 */
 	private record Told(Incarnation incarnation, @Nullable NodeMetadata metadata) {
 	}

@@ -5,12 +5,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the format number of a stored or transmitted text, so that a text from a newer
- * version is not mistaken for a damaged text.
+ * Reads the format number of a stored or transmitted string, so that a string from a
+ * newer version is not mistaken for a damaged string.
  * <p>
- * Texts in the first format have no number, because their readers do not expect one. From
- * the second format on, a text begins with {@code v}, the number, and the space or tab
- * that separates its fields.
+ * Strings in the first format have no number, because their readers do not expect one.
+ * From the second format on, a string begins with {@code v}, the number, and the space or
+ * tab that separates its fields.
  */
 public final class StoredFormat {
 
@@ -20,8 +20,8 @@ public final class StoredFormat {
 	}
 
 	/**
-	 * Returns the format number of a text if it is higher than the number that the reader
-	 * knows, and otherwise empty.
+	 * Returns the format number of a string if it is higher than the number that the
+	 * reader knows, and otherwise empty.
 	 */
 	public static OptionalInt newerThan(int known, String text) {
 		Matcher matcher = NUMBERED.matcher(text);

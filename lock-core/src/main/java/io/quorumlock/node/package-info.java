@@ -10,13 +10,13 @@
  * Every grant belongs to a session and counts only while that session is alive. One
  * renewal therefore keeps all locks of a session.</li>
  * <li>A {@link NameRecord} has the state of one lock: its owner, the queue of waiting
- * leases, saved texts, and the <em>highest token</em> that was granted or reserved.</li>
- * <li>The {@link Incarnation} says since when the node is known to have lost no data. A
+ * leases, saved values, and the <em>highest token</em> that was granted or reserved.</li>
+ * <li>The {@link Incarnation} says since when the node is known to have lost no data. An
  * {@link IncarnationMarker} lets the node detect that it may have lost data.</li>
  * </ul>
  * <p>
  * For the roll call, it also stores one {@link MembershipViewRecord}, a
- * {@link MembershipEntry} for each instance, and a few {@link NodeMetadata}.
+ * {@link MembershipEntry} for each instance, and the {@link NodeMetadata}.
  * {@link MembershipRules} and {@link StatusRules} have their rules.
  * <p>
  * {@link NodeRules} maintains these invariants on each node:

@@ -21,35 +21,35 @@ import org.jspecify.annotations.Nullable;
  * thread that holds the lock {@code turn}, which is one of these two:
  * <ul>
  * <li>The thread {@code lock-watchdog}. It fires all timers, and it runs the other tasks
- * while there is no stand-in.
- * <li>A <em>stand-in</em>, which is a thread that has called {@link #inlineRunner}
+ * while there is no inline runner.
+ * <li>An <em>inline runner</em>, which is a thread that has called {@link #inlineRunner}
  * because it has nothing else to do. The database's worker thread does so between two
  * statements.
  * </ul>
  * <p>
- * The stand-in exists for speed. Without it, every answer of the database would have to
- * wake the watchdog, and every request would have to wake the worker again. The watchdog
- * is still needed, because leases must expire on time while the worker is blocked in a
- * statement.
+ * The inline runner exists for speed. Without it, every answer of the database would have
+ * to wake the watchdog, and every request would have to wake the worker again. The
+ * watchdog is still needed, because leases must expire on time while the worker is
+ * blocked in a statement.
  * <p>
  * The class keeps these invariants:
  * <ul>
  * <li>Tasks run only under {@code turn}. They never overlap, and each task sees what the
  * earlier tasks wrote, so the engine's state needs no other synchronization.
- * <li>A queued task is never forgotten. A thread that ends its turn, or stops standing
- * in, wakes a thread if tasks are left.
+ * <li>A queued task is never forgotten. A thread that ends its turn, or stops running
+ * tasks inline, wakes a thread if tasks are left.
  * <li>A task that throws is logged, and the loop goes on.
  * </ul>
  * <p>
  * After {@link #close()}, new tasks are rejected and timers that are not yet due never
- * fire. While locks are moved between two such stores, both workers may stand in. Only
- * the later one is woken for a task, and the watchdog once either has left.
+ * fire. While locks are moved between two such stores, both workers may run tasks inline.
+ * Only the later one is woken for a task, and the watchdog once either has left.
  */
 public final class EngineLoop implements Timers, AutoCloseable {
 
 	/**
 	 * The most tasks that a thread runs in one turn. After that many, the watchdog checks
-	 * its timers, and a stand-in checks whether it has work of its own.
+	 * its timers, and an inline runner checks whether it has work of its own.
 	 */
 	private static final int TASKS_IN_A_ROW = 256;
 
@@ -67,7 +67,10 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	/** The thread that is inside {@link #inlineRunner}, or {@code null}. */
 	private volatile @Nullable Thread inlineRunner;
 
-	/** Whether the stand-in's last rest ended soon. Only the stand-in uses this field. */
+	/**
+	 * Whether the inline runner's last rest ended soon. Only the inline runner uses this
+	 * field.
+	 */
 	private boolean lastRestWasShort;
 
 	public EngineLoop() {
@@ -139,7 +142,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	}
 
 	/**
-	 * Lets the stand-in wait for a task. If the last rest was short, the application
+	 * Lets the inline runner wait for a task. If the last rest was short, the application
 	 * probably takes locks in a loop. The thread then spins briefly before it parks,
 	 * because waking a parked thread takes about as long as the next task takes to
 	 * arrive.
@@ -179,7 +182,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 		}
 	}
 
-	/** Wakes the stand-in if there is one, and otherwise the watchdog. */
+	/** Wakes the inline runner if there is one, and otherwise the watchdog. */
 	private void wake() {
 		Thread idle = this.inlineRunner;
 		if (idle != null) {

@@ -100,7 +100,7 @@ public final class NodeMutants {
 
 	};
 
-	/** The mark lies in one table, and others are emptied without it. */
+	/** The marker lies in one table, and others are emptied without it. */
 	public static final NodeRules MISSING_EMPTIED_TABLES = new NodeRules() {
 
 		@Override
@@ -110,7 +110,7 @@ public final class NodeMutants {
 
 	};
 
-	/** The mark does not say where the data comes from. */
+	/** The marker does not say where the data comes from. */
 	public static final NodeRules MISSING_COPIES = new NodeRules() {
 
 		@Override
@@ -121,7 +121,7 @@ public final class NodeMutants {
 
 	};
 
-	/** The mark does not say when the server was started. */
+	/** The marker does not say when the server was started. */
 	public static final NodeRules MISSING_RESTARTS = new NodeRules() {
 
 		@Override

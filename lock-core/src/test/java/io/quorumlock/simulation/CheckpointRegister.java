@@ -3,14 +3,14 @@ package io.quorumlock.simulation;
 import io.quorumlock.node.SavedValue;
 
 /**
- * What holders of one lock have read and saved. Texts are numbered by their holders, so
+ * What holders of one lock have read and saved. Values are numbered by their holders, so
  * that each one tells which came before it.
  */
 final class CheckpointRegister {
 
 	private final String name;
 
-	/** Whether a former holder must not be told that it has saved a text. */
+	/** Whether a former holder must not be told that it has saved a value. */
 	private final boolean formerRefused;
 
 	private SavedValue confirmed = SavedValue.NONE;
@@ -25,7 +25,7 @@ final class CheckpointRegister {
 	}
 
 	/**
-	 * The latest text that a holder has read, or was told to be saved.
+	 * The latest value that a holder has read, or was told to be saved.
 	 */
 	SavedValue known() {
 		return (this.found.compareTo(this.confirmed) > 0) ? this.found : this.confirmed;
@@ -40,7 +40,7 @@ final class CheckpointRegister {
 	}
 
 	/**
-	 * A holder has read a text.
+	 * A holder has read a value.
 	 * @param reader the token of the holder
 	 * @param before what was known when it asked
 	 * @param value what it read

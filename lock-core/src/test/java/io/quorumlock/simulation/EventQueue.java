@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * The scheduled events, in order. A history schedules many thousands of them: half of
  * them for the present instant, and most others are timeouts that are soon cancelled. So
  * present events are in a simple queue, and those of the near future stay unsorted in
- * slots of a few milliseconds until their slot is due. Events that are cancelled before
- * that are never sorted. After Varghese and Lauck, "Hashed and Hierarchical Timing
+ * buckets of a few milliseconds until their bucket is due. Events that are cancelled
+ * before that are never sorted. After Varghese and Lauck, "Hashed and Hierarchical Timing
  * Wheels" (1987).
  */
 final class EventQueue {
@@ -22,13 +22,13 @@ final class EventQueue {
 
 	private final Deque<Event> present = new ArrayDeque<>();
 
-	/** All events up to the end of the current slot. */
+	/** All events up to the end of the current bucket. */
 	private final EventHeap due = new EventHeap();
 
-	/** Later events, the last one added of each slot, with the others linked to it. */
+	/** Later events, the last one added of each bucket, with the others linked to it. */
 	private final @Nullable Event[] slots = new Event[SLOTS];
 
-	/** Events that lie further ahead than there are slots. */
+	/** Events that lie further ahead than there are buckets. */
 	private final EventHeap far = new EventHeap();
 
 	private long slot;

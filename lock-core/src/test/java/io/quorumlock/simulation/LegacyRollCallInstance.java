@@ -8,7 +8,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.ProtocolFlag;
 
 /**
- * Stands in for an idle instance of version 0.4, which lifts a quarantine with a list
+ * Imitates an idle instance of version 0.4, which ends a quarantine early with a list
  * that has nobody but itself. It is often silent for a while, as if it were cut off.
  */
 final class LegacyRollCallInstance {
@@ -75,7 +75,7 @@ final class LegacyRollCallInstance {
 		}
 		else if (present.protocolFlag() == ProtocolFlag.LEGACY_SET && this.goodUntil > this.heardOfIncarnationAt
 				&& this.world.now() - this.heardOfIncarnationAt >= SHORT_MICROS * 1000) {
-			this.world.note(() -> "version 0.4 lifts the quarantine");
+			this.world.note(() -> "version 0.4 ends the quarantine early");
 			node.flag(ProtocolFlag.LEGACY_ENDED_EARLY);
 			node.settle();
 		}

@@ -10,12 +10,12 @@ public enum Participation {
 	SWITCHED_OFF,
 
 	/**
-	 * It is of version 0.4, which sets and accepts only its own seal. The instance never
-	 * lifts a quarantine; see {@link LegacyRollCallInstance} for that.
+	 * It is of version 0.4, which sets and accepts only its own flag. The instance never
+	 * ends a quarantine early; see {@link LegacyRollCallInstance} for that.
 	 */
 	VERSION_0_4,
 
-	/** It is of version 0.3 or older, which also writes no notes. */
+	/** It is of version 0.3 or older, which also writes no metadata. */
 	OLDER_VERSION
 
 }

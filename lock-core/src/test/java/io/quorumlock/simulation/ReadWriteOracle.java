@@ -20,8 +20,8 @@ import io.quorumlock.quorum.lease.CallerLease;
  * for the writers and the plain holders.
  * <ul>
  * <li>W1: a writer holds the lock alone, and its token is above those of earlier readers.
- * <li>W2: while a writer holds the lock, no quorum can grant a seat to another instance.
- * <li>W3: no reader enters while a plain holder has held the lock for longer than a look
+ * <li>W2: while a writer holds the lock, no quorum can grant a slot to another instance.
+ * <li>W3: no reader enters while a plain holder has held the lock for longer than a poll
  * lasts.
  * <li>W4: a reader holds the lock until it releases it or is told of its loss, once.
  * Without faults, only its own maximum hold time ends it.
@@ -106,7 +106,7 @@ final class ReadWriteOracle {
 		}
 	}
 
-	/** Checks the seats now, and again and again while the writer holds the lock. */
+	/** Checks the slots now, and again and again while the writer holds the lock. */
 	private void requireReaderSlots(Hold writer) {
 		if (!writer.isHeld()) {
 			return;

@@ -48,7 +48,8 @@ class ReadWriteSimulationTests {
 	}
 
 	private static void requireNoFailure(Simulation simulation) {
-		System.out.printf("Readers and writers: %d histories from the seed %d, %d events, %d lifts, %d lost leases%n",
+		System.out.printf(
+				"Readers and writers: %d histories from the seed %d, %d events, %d early ends, %d lost leases%n",
 				simulation.histories(), Cases.seed(), simulation.events(), simulation.earlyEnds(), simulation.losses());
 		assertThat(simulation.failures())
 			.as(() -> SimulationTests.describe(simulation).replace("-Dhistories=", "-Dread-writes="))

@@ -18,7 +18,7 @@ import io.quorumlock.quorum.rollcall.QuickNodeRules;
  * Two kinds of history are left out, and the page on the guarantees names both. No node
  * is emptied while the restart guards differ, because it may then learn the longer guard
  * too late for any roll call. No node's clock is stepped, because the roll call measures
- * the short time and the life of a roll by that clock.
+ * the short time and the life of a view by that clock.
  */
 public class RollCallHistories extends WithRollCall {
 
@@ -77,8 +77,8 @@ public class RollCallHistories extends WithRollCall {
 	}
 
 	/**
-	 * A node that waits only a moment before it is sealed, and that is now and then
-	 * sealed although an older instance has a session, as in a race on a database.
+	 * A node that waits only a moment before it is flagged, and that is now and then
+	 * flagged although an older instance has a session, as in a race on a database.
 	 * Waiting for a day spares quarantines, but safety must not depend on it.
 	 */
 	public static class FlaggingEagerly extends StatusRules {

@@ -138,7 +138,7 @@ final class RollCallHistory {
 		}
 	}
 
-	/** A roll that could end a quarantine must have everybody who relies on it. */
+	/** A view that could end a quarantine must have everybody who relies on it. */
 	private void requireCompleteViews() {
 		for (int node = 0; node < this.hosts.size(); node++) {
 			if (!this.lifters.isEmpty() && this.lifters.get(node).hasGoodList()) {
@@ -161,12 +161,12 @@ final class RollCallHistory {
 		return holders;
 	}
 
-	/** Checks a roll, or a list of version 0.4 if the roll is {@code null}. */
+	/** Checks a view, or a list of version 0.4 if the view is {@code null}. */
 	private void requireMembers(int node, MembershipView view) {
 		for (Attendant instance : this.instances) {
 			boolean isMissing = !goodView(instance, node).equals(view) || holders(view, node) > view.members();
 			if (isMissing && !instance.process().isDead() && reliesOnViews(instance, node)) {
-				throw new Violation("R1", "%s could lift node-%d without %s"
+				throw new Violation("R1", "%s could end the quarantine of node-%d without %s"
 					.formatted((view != null) ? view : "Version 0.4", node, instance.process()));
 			}
 		}
@@ -194,7 +194,7 @@ final class RollCallHistory {
 			return;
 		}
 		SimulatedHost host = any(this.hosts);
-		this.world.note(() -> "a node is restarted, and must be lifted");
+		this.world.note(() -> "a node is restarted, and its quarantine must end early");
 		// An emptied node might be told a short guard first, and so break a longer lease
 		host.restart(this.plan.has(Fault.SHORT_GUARDS));
 		this.oracle.changed();

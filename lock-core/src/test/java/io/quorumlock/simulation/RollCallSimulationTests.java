@@ -30,12 +30,12 @@ class RollCallSimulationTests {
 	@Test
 	void historiesBreakNothing() {
 		Simulation simulation = Simulation.run(new RollCallHistories(), Cases.seed(), HISTORIES);
-		System.out.printf("Roll call: %d histories from the seed %d, %d grants, %d lifts, %d lost leases%n",
+		System.out.printf("Roll call: %d histories from the seed %d, %d grants, %d early ends, %d lost leases%n",
 				simulation.histories(), Cases.seed(), simulation.acquisitions(), simulation.earlyEnds(),
 				simulation.losses());
 		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
 		if (HISTORIES >= SAMPLE) {
-			assertThat(simulation.earlyEnds()).as("lifts").isGreaterThan(HISTORIES / 4);
+			assertThat(simulation.earlyEnds()).as("early ends").isGreaterThan(HISTORIES / 4);
 			SimulationTests.requireThatFaultsHadEffects(untilAStaleWrite(simulation));
 		}
 	}

@@ -22,7 +22,7 @@ final class SimulatedMembership {
 
 	@Nullable NodeMetadata metadata;
 
-	/** How often a quarantine was lifted, which no loss resets. */
+	/** How often a quarantine was ended early, which no loss resets. */
 	long earlyEnds;
 
 	void store(String id, MembershipChange change) {

@@ -19,7 +19,7 @@ final class SimulatedReadersAndWriters {
 	private static final long MILLI = 1_000_000;
 
 	/**
-	 * How long the weaker side of a heavy load may have to wait. Without messages, a seat
+	 * How long the weaker side of a heavy load may have to wait. Without messages, a slot
 	 * stays open for half a second, and a grant is noticed up to half a second late. A
 	 * call may meet each of these delays a few times.
 	 */
@@ -73,8 +73,8 @@ final class SimulatedReadersAndWriters {
 	}
 
 	/**
-	 * In some histories, a reader has died after a single node had granted it a seat.
-	 * That seat then has fewer votes than the other parts of a writer, and can be lost
+	 * In some histories, a reader has died after a single node had granted it a slot.
+	 * That slot then has fewer votes than the other parts of a writer, and can be lost
 	 * alone.
 	 */
 	void leaveAStrayGrant(Plan plan, List<SimulatedHost> hosts) {
@@ -227,7 +227,7 @@ final class SimulatedReadersAndWriters {
 				return Duration.ofHours(1).toNanos();
 			}
 			if (SimulatedReadersAndWriters.this.hasStrayGrant && this.side == LockAccess.EXCLUSIVE) {
-				// Long enough for a seat to expire
+				// Long enough for a slot to expire
 				return this.random.nextLong(6000 * MILLI);
 			}
 			int kind = isHeavy() ? 0 : this.random.nextInt(20);

@@ -174,7 +174,7 @@ public final class World {
 			return this.at < other.at || (this.at == other.at && this.order < other.order);
 		}
 
-		/** The next event in the same slot of a queue. */
+		/** The next event in the same bucket of a queue. */
 		void link(@Nullable Event other) {
 			this.linked = other;
 		}

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The owner of a name saves texts for the next one, and only an owner reads them.
+ * The owner of a name saves values for the next one, and only an owner reads them.
  */
 public abstract class CheckpointContract extends YieldContract {
 

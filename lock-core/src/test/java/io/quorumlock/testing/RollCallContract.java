@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public abstract class RollCallContract extends NodeContract {
 
-	/** A guard that cannot be waited for, so that a vote proves a lift. */
+	/** A guard that cannot be waited for, so that a vote proves an early end. */
 	private static final long GUARD = 1_200_000;
 
 	private static final SessionId DAN = new SessionId(SessionId.IN_ROLL_CALL + "dan0123456789abcdef");
@@ -131,7 +131,7 @@ public abstract class RollCallContract extends NodeContract {
 		assertThat(all.status().voting()).isEqualTo(all.calledForMillis() >= MembershipRules.SHORT_TIME.toMillis());
 	}
 
-	/** This is one test, because each lift has to wait for the short time. */
+	/** This is one test, because each early end has to wait for the short time. */
 	@Test
 	void earlyEndKeepsTheFloorTheRegisteredLeasesAndTheViewButIsALossWithoutTheRollCall() {
 		MembershipView view = viewOfAnnAndBob();
@@ -211,7 +211,7 @@ public abstract class RollCallContract extends NodeContract {
 				StatusRules.UNFLAGGED_MILLIS);
 	}
 
-	/** Restarts the node, seals it, and returns its incarnation. */
+	/** Restarts the node, sets its protocol flag, and returns its incarnation. */
 	private long quarantine() {
 		queryStatus(GUARD);
 		advance(Duration.ofMillis(5));
@@ -221,7 +221,7 @@ public abstract class RollCallContract extends NodeContract {
 		return status.incarnation();
 	}
 
-	/** Returns a good roll that both have taken. */
+	/** Returns a good view that both have taken. */
 	private MembershipView viewOfAnnAndBob() {
 		heartbeat("ann");
 		MembershipView view = heartbeat("bob").view();

@@ -41,7 +41,7 @@ class EngineLoopTests {
 	@Test
 	void inlineRunnerRunsTheTasksUntilItIsNeeded() throws Exception {
 		Thread inlineRunner = runInline();
-		assertThat(threadOfATask()).isEqualTo("stand-in");
+		assertThat(threadOfATask()).isEqualTo("inline-runner");
 		this.needed.set(true);
 		LockSupport.unpark(inlineRunner);
 		inlineRunner.join();
@@ -159,7 +159,7 @@ class EngineLoopTests {
 
 	private Thread runInline() throws InterruptedException {
 		CountDownLatch begun = new CountDownLatch(1);
-		Thread thread = new Thread(() -> this.loop.runInline(begun::countDown, this::spareNanos), "stand-in");
+		Thread thread = new Thread(() -> this.loop.runInline(begun::countDown, this::spareNanos), "inline-runner");
 		this.inlineRunners.add(thread);
 		thread.start();
 		begun.await();

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices for the log that the lease of another leader runs out. It only reads the
+ * Detects, for the log, that the lease of another leader runs out. It only reads the
  * answers that a follower gets anyway.
  * <p>
  * A missing message of a hand-over proves nothing, because messages may be lost, and a

@@ -14,7 +14,7 @@ import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the last known leader of a role, and publishes {@link LeaderChanged} for each
+ * Tracks the last known leader of a role, and publishes {@link LeaderChanged} for each
  * new term. The state changes on the engine's thread. Any thread may read it.
  */
 final class LeaderTracker {

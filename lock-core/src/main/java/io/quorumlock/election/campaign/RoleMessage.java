@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A message about a role, which instances send to each other through the store. It is
  * only a hint. It may be lost or arrive twice, and safety never depends on it. The
- * encoded form consists of words separated by spaces, which neither roles nor instance
+ * encoded form consists of fields separated by spaces, which neither roles nor instance
  * ids can contain.
  */
 sealed interface RoleMessage {

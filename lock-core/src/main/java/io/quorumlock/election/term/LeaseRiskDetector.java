@@ -35,7 +35,7 @@ final class LeaseRiskDetector {
 	private boolean stopped;
 
 	/**
-	 * Creates a watch.
+	 * Creates a detector.
 	 * @param overdue is told when half of the lease time has passed, and when such a
 	 * lease is out of risk again. A short outage ends before that
 	 */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One term of this instance as a leader, from the grant of the role's lease to the end of
- * the term. It opens the {@link LeaderGate}, watches the lease, and steps down in an
+ * the term. It opens the {@link LeaderGate}, monitors the lease, and steps down in an
  * orderly way.
  * <p>
  * A term starts in {@code LEADING}, or in {@code WARMING} if the listeners have to handle

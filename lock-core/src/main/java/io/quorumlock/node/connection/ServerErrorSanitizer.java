@@ -4,10 +4,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Makes the error message of a server fit to be shown. A server may repeat what was sent,
- * such as a session id, or a password that a mistyped URL has made a part of a name. Only
- * words and plain names are therefore kept. The messages of drivers must not be passed
- * here, because they may contain a password as a plain word.
+ * Sanitizes the error message of a server, so that it can be shown. A server may repeat
+ * what was sent, such as a session id, or a password that a mistyped URL has made a part
+ * of a name. Only words and plain names are therefore kept. The messages of drivers must
+ * not be passed here, because they may contain a password as a plain word.
  */
 public final class ServerErrorSanitizer {
 

@@ -15,7 +15,7 @@ import io.quorumlock.time.Entropy;
  */
 public record Member(String namespace, String id, Duration lifetime) {
 
-	/** The suffix of the ids of version 0.3, which leaves no notes on a node. */
+	/** The suffix of the ids of version 0.3, which leaves no metadata on a node. */
 	public static final String SUFFIX_OF_0_3 = "03";
 
 	/** The suffix of the ids of version 0.4, which has a roll call of its own. */

@@ -14,17 +14,17 @@ import java.util.function.Supplier;
  * @param refusesFor decides for each conflicting instance whether to refuse the node, or
  * only to warn
  * @param elsewhere supplies the instances that were last seen in stores that this
- * instance watches but does not use for locks. It must not block
+ * instance searches but does not use for locks. It must not block
  */
 public record NodeSetGuardSettings(Member member, String format, int quorum, Duration pause,
 		Predicate<PeerNodeSet> refusesFor, Supplier<List<PeerNodeSet>> elsewhere) {
 
-	/** Creates the usual settings, for an instance that watches no other store. */
+	/** Creates the usual settings, for an instance that searches no other store. */
 	public static NodeSetGuardSettings of(Member member, String format, int quorum, boolean refuses) {
 		return new NodeSetGuardSettings(member, format, quorum, Duration.ofSeconds(15), (other) -> refuses, List::of);
 	}
 
-	/** Returns a copy for an instance that also watches other stores. */
+	/** Returns a copy for an instance that also searches other stores. */
 	public NodeSetGuardSettings withOtherStores(Supplier<List<PeerNodeSet>> seen, boolean refuses) {
 		return new NodeSetGuardSettings(this.member, this.format, this.quorum, this.pause,
 				(other) -> other.elsewhere() ? refuses : this.refusesFor.test(other), seen);

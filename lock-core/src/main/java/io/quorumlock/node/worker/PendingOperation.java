@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operation, and its answer as soon as that is final. If the store fails in the middle
- * of a batch, only the requests without an answer have to be run again.
+ * of a batch, only the operations without an answer have to be run again.
  */
 public final class PendingOperation {
 

@@ -44,7 +44,7 @@ final class StoreCleanup {
 	/** Even on a slow store, a pass must be faster than names are added ahead of it. */
 	private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-	/** After how many rounds in a row a failure no longer counts as passing. */
+	/** After how many cleanups in a row a failure no longer counts as passing. */
 	private static final int LASTING_CYCLES = 10;
 
 	private final Timers thread;
@@ -72,10 +72,10 @@ final class StoreCleanup {
 	/** When this instance last wrote the bookmark. Worker only. */
 	private long bookmarkedAt;
 
-	/** How many rounds in a row have failed before the present one. Worker only. */
+	/** How many cleanups in a row have failed before the present one. Worker only. */
 	private int failedCycles;
 
-	/** Whether the present round has failed. Worker only. */
+	/** Whether the present cleanup has failed. Worker only. */
 	private boolean hasFailed;
 
 	/**
@@ -181,7 +181,7 @@ final class StoreCleanup {
 
 		/**
 		 * Is called on the worker.
-		 * @param isLasting whether the cleanup has failed in many rounds in a row
+		 * @param isLasting whether the cleanup has failed many times in a row
 		 */
 		void failed(Exception failure, boolean isLasting);
 

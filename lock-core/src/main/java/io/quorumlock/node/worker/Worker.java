@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The thread that sends the requests of a node, because the engine's thread must not
- * block. Between requests, it stands in for the engine's thread.
+ * block. Between requests, it runs the engine's tasks inline.
  */
 final class Worker {
 

@@ -333,8 +333,8 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	}
 
 	/**
-	 * Returns how long the worker may stand in for the engine: without limit while it is
-	 * idle, and otherwise for as long as the next request is delayed.
+	 * Returns how long the worker may run the engine's tasks inline: without limit while
+	 * it is idle, and otherwise for as long as the next request is delayed.
 	 */
 	private long spareNanos() {
 		return this.worker.isNeeded() ? this.waiting.nanosToWait() : Long.MAX_VALUE;

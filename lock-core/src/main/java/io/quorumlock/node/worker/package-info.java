@@ -10,7 +10,7 @@
  * <p>
  * <b>Threads.</b> The engine's thread changes the status, schedules reconnects and
  * receives all results. The {@code Worker} opens the connection and sends its requests.
- * Between requests, the worker stands in for the engine's thread, which saves two thread
+ * Between requests, the worker runs the engine's tasks inline, which saves two thread
  * wake-ups. A store that sends messages receives them on the thread of a
  * {@link MessageLoop}.
  * <p>

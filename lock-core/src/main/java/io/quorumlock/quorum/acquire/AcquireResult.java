@@ -35,7 +35,7 @@ public sealed interface AcquireResult {
 
 	}
 
-	/** Too few nodes could vote. The votes are those of the last round. */
+	/** Too few nodes could vote. The votes are those of the last voting round. */
 	record Unavailable(Duration elapsed, List<NodeVote> votes) implements AcquireResult {
 	}
 

@@ -12,7 +12,7 @@ public interface Acquirer {
 	 * Starts to acquire a lease. Any thread may call this method.
 	 * @param granted receives the lease, on the engine thread
 	 * @param failed receives any other outcome, on the engine thread unless it has ended
-	 * @param votingRounds receives the result of each round
+	 * @param votingRounds receives the result of each voting round
 	 * @return a task that cancels the acquisition from any thread
 	 */
 	Runnable acquire(QuorumRequest request, Consumer<QuorumLease> granted, Consumer<AcquireResult> failed,

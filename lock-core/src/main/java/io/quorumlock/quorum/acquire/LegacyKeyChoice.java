@@ -8,9 +8,9 @@ import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
 
 /**
- * Chooses the additional key for a request that needs its lock and any one of several
- * additional keys. The starter makes such requests for array keys, to exclude instances
- * of older versions that lock each element of the array.
+ * Chooses the legacy key, which is the additional key for a request that needs its lock
+ * and any one of several additional keys. The starter makes such requests for array keys,
+ * to exclude instances of older versions that lock each element of the array.
  * <p>
  * The lock and the chosen key become one ordinary lease with one token. The lease
  * excludes a caller that needs all the additional keys. It blocks another request of this

@@ -21,15 +21,20 @@ final class QueuedAttempt extends Attempt {
 	/** Whether a node has reported that further leases wait behind this attempt. */
 	private boolean othersWait;
 
-	/** Whether the last round did not enter the queues because its token was too low. */
+	/**
+	 * Whether the last voting round did not enter the queues because its token was too
+	 * low.
+	 */
 	private boolean outrun;
 
 	private long outrunAt;
 
-	/** The highest token that the former round found, if it was too low, or else 0. */
+	/**
+	 * The highest token that the former voting round found, if it was too low, or else 0.
+	 */
 	private long formerHighestToken;
 
-	/** How long the last round took whose token was too low. */
+	/** How long the last voting round took whose token was too low. */
 	private long roundTripMicros;
 
 	QueuedAttempt(Acquisition acquisition, QuorumLease lease, LeaseGroup group, NodeMessages messages) {
@@ -73,8 +78,8 @@ final class QueuedAttempt extends Attempt {
 	/**
 	 * Returns how far the next token must lie above the node's highest token. An instance
 	 * that is nearer to the store and takes the lock repeatedly raises the highest token
-	 * while this request travels. After two rounds in a row were too low, the lead allows
-	 * for two round trips.
+	 * while this request travels. After two voting rounds in a row were too low, the lead
+	 * allows for two round trips.
 	 */
 	private long lead() {
 		if (!this.outrun) {
@@ -85,7 +90,8 @@ final class QueuedAttempt extends Attempt {
 	}
 
 	/**
-	 * Notes that the round's token was too low, and returns the distance for the next.
+	 * Notes that the voting round's token was too low, and returns the distance for the
+	 * next.
 	 */
 	private long distanceAfterVotingRound() {
 		long highestToken = this.votes.highestToken();
@@ -129,7 +135,7 @@ final class QueuedAttempt extends Attempt {
 		}
 	}
 
-	/** Starts another round, because a message with a grant may have been lost. */
+	/** Starts another voting round, because a message with a grant may have been lost. */
 	void askAgain() {
 		if (this.state != State.ASKING) {
 			return;
@@ -144,8 +150,9 @@ final class QueuedAttempt extends Attempt {
 	}
 
 	/**
-	 * Returns whether a session has changed since the last round. The token must then
-	 * change too, or a message about the old grant could be mistaken for the new grant.
+	 * Returns whether a session has changed since the last voting round. The token must
+	 * then change too, or a message about the old grant could be mistaken for the new
+	 * grant.
 	 */
 	private boolean hasOtherSessions() {
 		return IntStream.range(0, this.group.nodes().size())

@@ -12,8 +12,9 @@ import io.quorumlock.quorum.link.CombinedAnswer;
 import io.quorumlock.quorum.session.Session;
 
 /**
- * Sends one round of requests, for all names of a lease to all nodes. It records in the
- * lease which nodes may grant it, so that these nodes get a release whatever happens.
+ * Sends one voting round of requests, for all names of a lease to all nodes. It records
+ * in the lease which nodes may grant it, so that these nodes get a release whatever
+ * happens.
  */
 final class VoteRequests {
 

@@ -8,29 +8,29 @@
  * decides whether and when to try again.
  * <li>An {@code Attempt} is one try, with a lease number of its own. A failed attempt
  * releases the grants that it has collected.
- * <li>A <em>round</em> asks every node once, with one proposed token. {@code Votes}
- * collects the answers. An attempt needs another round if its token was too low or a node
- * did not know the session.
+ * <li>A <em>voting round</em> asks every node once, with one proposed token.
+ * {@code Votes} collects the answers. An attempt needs another voting round if its token
+ * was too low or a node did not know the session.
  * </ul>
  * <p>
  * An acquisition has no field for its state. It is always waiting for one of these
  * things, until it is over:
  *
  * <pre>
- * State        Entered by      Waits for
- * voting       roundBegins     the answers of the nodes
- * in line      inLine          a node's message, or the time to ask again
- * slow store   awaitSlowNodes  overdue answers, or the end of its patience
- * backing off  retryOrRefuse   the time for the next attempt
- * reserving    reserve         each key of the lock, one after another
- * surveying    survey          the answer to which keys are free
- * over         finish          nothing
+ * State        Entered by         Waits for
+ * voting       votingRoundBegins  the answers of the nodes
+ * in line      inLine             a node's message, or the time to ask again
+ * slow store   awaitSlowNodes     overdue answers, or the answer timeout
+ * backing off  retryOrRefuse      the time for the next attempt
+ * reserving    reserve            each key of the lock, one after another
+ * surveying    survey             the answer to which keys are free
+ * over         finish             nothing
  * </pre>
  * <p>
  * The nodes order waiters by token, so that all of them pick the same one. Tokens usually
  * come from the clock, and then show who came first. Two rules keep the order fair when a
- * highest token is ahead of the clock, as it is after a roll call has lifted a
- * quarantine. Both only choose proposals. The nodes alone ensure that tokens rise.
+ * highest token is ahead of the clock, as it is after a roll call has ended a quarantine
+ * early. Both only choose proposals. The nodes alone ensure that tokens rise.
  * <ul>
  * <li>{@code Votes} leaves out a node whose highest token is far above what a quorum
  * needs. The floor of a minority thus raises no tokens while the other nodes vote.

@@ -7,9 +7,9 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.lease.CallerLease;
 
 /**
- * Logs a warning for a lock whose thread has ended without releasing it. Such a lock
- * would be renewed for as long as this process lives. This class does not release the
- * lock, because another thread may still be using it.
+ * Detects a lock whose thread has ended without releasing it, and logs a warning. Such a
+ * lock would be renewed for as long as this process lives. This class does not release
+ * the lock, because another thread may still be using it.
  */
 public final class LeakedLockDetector {
 
@@ -26,7 +26,7 @@ public final class LeakedLockDetector {
 	}
 
 	/**
-	 * Starts to watch the calling thread if the result is a lease. Returns the result.
+	 * Starts to monitor the calling thread if the result is a lease. Returns the result.
 	 */
 	public AcquireResult expect(AcquireResult result) {
 		if (result instanceof AcquireResult.Acquired acquired) {

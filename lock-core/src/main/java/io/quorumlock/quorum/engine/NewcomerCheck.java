@@ -14,8 +14,8 @@ import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.rollcall.RollCall;
 
 /**
- * Acquires the lease of a role, but not while this instance is a newcomer in the roll
- * call, whose leases are too short for long work. A newcomer waits briefly to be
+ * Acquires the lease of a role after checking that this instance is no newcomer in the
+ * roll call, whose leases are too short for long work. A newcomer waits briefly to be
  * admitted, and otherwise reports the store as unavailable. Only the engine thread uses
  * this class, unless a method says otherwise.
  */

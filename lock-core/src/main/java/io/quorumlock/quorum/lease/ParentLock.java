@@ -3,18 +3,18 @@ package io.quorumlock.quorum.lease;
 import java.util.List;
 
 /**
- * Ties a {@link QuorumLease} to the read-write lock of which it is a part. The lease of
- * any other lock has {@link #NONE}.
+ * The read-write lock of which a {@link QuorumLease} is a part, as that lease sees it.
+ * The lease of any other lock has {@link #NONE}.
  */
 public interface ParentLock {
 
-	/** The tie of a lease that stands alone. */
+	/** The parent of a lease that stands alone. */
 	ParentLock NONE = new ParentLock() {
 	};
 
 	/**
-	 * Returns the seats without which the lease is not held. Any thread may call this
-	 * method.
+	 * Returns the reader slots without which the lease is not held. Any thread may call
+	 * this method.
 	 */
 	default List<QuorumLease> readerSlots() {
 		return List.of();

@@ -46,7 +46,7 @@ final class Backlog {
 
 	private final Queue<Entry> queries = new ArrayDeque<>();
 
-	/** The last save of each text in {@link #ofHeldLeases}. */
+	/** The last save of each value in {@link #ofHeldLeases}. */
 	private final Map<ValueKey, Entry> lastSaves = new HashMap<>();
 
 	private long lastPosition;
@@ -162,7 +162,7 @@ final class Backlog {
 	/**
 	 * A holder uses its checkpoints at the pace of the fastest quorum. A slower node
 	 * would fall ever further behind if it had to run all of these operations. It still
-	 * gets the last save of each text, however late.
+	 * gets the last save of each value, however late.
 	 */
 	private void fillForHeldLeases(List<NodeRequest> batch, int size) {
 		while (batch.size() < size && !this.ofHeldLeases.isEmpty()) {
@@ -230,7 +230,7 @@ final class Backlog {
 
 	}
 
-	/** Identifies one text of a name. */
+	/** Identifies one value of a name. */
 	private record ValueKey(String name, String key) {
 	}
 

@@ -8,7 +8,8 @@ import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Watches the exchanges that are under way, and reports three kinds of lateness:
+ * Keeps the deadlines of the exchanges that are under way, and reports three kinds of
+ * lateness:
  * <ul>
  * <li>An exchange is <em>overdue</em> when the node timeout has passed since it was sent.
  * Its answer is still expected.
@@ -63,9 +64,9 @@ final class BatchDeadlines {
 	}
 
 	/**
-	 * Starts to watch an exchange. The timer of an earlier exchange is reused if
-	 * possible, because a timer for each exchange would cost more than the exchange
-	 * itself.
+	 * Starts to track the deadlines of an exchange. The timer of an earlier exchange is
+	 * reused if possible, because a timer for each exchange would cost more than the
+	 * exchange itself.
 	 */
 	void add(BatchExchange exchange) {
 		oldest(this.recent);

@@ -2,7 +2,9 @@ package io.quorumlock.quorum.link;
 
 import java.util.concurrent.TimeUnit;
 
-/** The texts that explain, in exceptions and health details, why an answer is missing. */
+/**
+ * The phrases that explain, in exceptions and health details, why an answer is missing.
+ */
 final class FailureReasons {
 
 	static final String LATE = "no answer in time";

@@ -19,7 +19,9 @@ import java.time.Duration;
 public record LinkSettings(Duration minTimeout, Duration timeout, Duration storeTimeout, int maxBatch, int breakerCalls,
 		Duration breakerWait) {
 
-	/** Returns the default settings with a fixed timeout and no patience beyond it. */
+	/**
+	 * Returns the default settings with a fixed timeout and no store timeout beyond it.
+	 */
 	public static LinkSettings withTimeout(Duration timeout) {
 		return withTimeouts(timeout, timeout, Duration.ZERO);
 	}

@@ -24,14 +24,17 @@ public final class NodeResultCollector<T> {
 
 	private boolean reported;
 
-	/** Creates a poll that waits for all nodes, and reports in the order of the nodes. */
+	/**
+	 * Creates a collector that waits for all nodes, and reports in the order of the
+	 * nodes.
+	 */
 	public NodeResultCollector(int nodes, Consumer<List<@Nullable T>> done) {
 		this(nodes, (results) -> false, done);
 	}
 
 	/**
-	 * Creates a poll that ends as soon as {@code enough} accepts the results. A missing
-	 * result is {@code null}.
+	 * Creates a collector that ends as soon as {@code enough} accepts the results. A
+	 * missing result is {@code null}.
 	 */
 	@SuppressWarnings("unchecked")
 	public NodeResultCollector(int nodes, Predicate<List<@Nullable T>> enough, Consumer<List<@Nullable T>> done) {

@@ -6,7 +6,7 @@ import java.util.Map;
 import io.quorumlock.time.Timers;
 
 /**
- * Holds actions until their node answers again, or until their timeout is over. Only the
+ * Queues actions until their node answers again, or until their timeout is over. Only the
  * engine thread uses this class.
  */
 final class RetryQueue {

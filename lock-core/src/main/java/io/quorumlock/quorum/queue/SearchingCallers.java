@@ -11,11 +11,11 @@ import io.quorumlock.time.EngineThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the callers for which a free permit or a seat is being searched, in the order in
- * which they are served, and watches their deadlines. A caller is <em>waiting</em> during
- * its wait time. A caller is <em>passing</em> if it has no wait time or has used it up. A
- * passing caller stays only until the search ends, and is served after the waiting
- * callers. Only the engine thread uses this class.
+ * Keeps the callers for which a free permit or a reader slot is being searched, in the
+ * order in which they are served, and enforces their deadlines. A caller is
+ * <em>waiting</em> during its wait time. A caller is <em>passing</em> if it has no wait
+ * time or has used it up. A passing caller stays only until the search ends, and is
+ * served after the waiting callers. Only the engine thread uses this class.
  */
 public final class SearchingCallers {
 

@@ -25,8 +25,8 @@ import io.quorumlock.status.NodeOwnerReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows a read-write lock to operators as one lock, without its gate and its seats. The
- * nodes know only the parts, so this class has to tell from them who reads.
+ * Shows a read-write lock to operators as one lock, without its gate and its reader
+ * slots. The nodes know only the parts, so this class has to tell from them who reads.
  */
 public final class ReadWriteLockView {
 
@@ -102,7 +102,7 @@ public final class ReadWriteLockView {
 		}
 	}
 
-	/** Folds what one node says about the lock itself, the gate and the seats. */
+	/** Folds what one node says about the lock itself, the gate and the slots. */
 	private static Stream<NodeOwnerReport> foldNode(List<NodeOwnerReport> parts) {
 		NodeOwnerReport itself = parts.get(0);
 		if (itself.holder() != null || parts.size() == 1) {
@@ -120,11 +120,11 @@ public final class ReadWriteLockView {
 	}
 
 	/**
-	 * Returns the seats on which somebody reads, the earliest first. The other seats
+	 * Returns the slots on which somebody reads, the earliest first. The other slots
 	 * belong to the writer at the gate. It asks for them after the gate and in the order
-	 * of their numbers, so a seat of its instance with an earlier token is that of
+	 * of their numbers, so a slot of its instance with an earlier token is that of
 	 * readers.
-	 * @param slots the seats that are taken, in the order of their numbers
+	 * @param slots the slots that are taken, in the order of their numbers
 	 */
 	private static <T> List<T> readers(@Nullable T gate, List<T> slots, Function<T, LockClaim> holder) {
 		LockClaim writer = (gate != null) ? holder.apply(gate) : null;

@@ -49,8 +49,8 @@ public final class ReadWriteLocks {
 	private final LockKinds kinds = new LockKinds();
 
 	/**
-	 * The shares of each lock, usually one. Readers with different lease times need
-	 * different seats. Only the engine thread changes the map.
+	 * The groups of each lock, usually one. Readers with different lease times need
+	 * different reader slots. Only the engine thread changes the map.
 	 */
 	private final Map<LockName, List<ReaderGroup>> groups = new ConcurrentHashMap<>();
 
@@ -59,7 +59,7 @@ public final class ReadWriteLocks {
 
 	private final WriterThrottle writerLine = new WriterThrottle();
 
-	/** The seat to ask for first, because it was free the last time. */
+	/** The slot to ask for first, because it was free the last time. */
 	private int preferredSlot;
 
 	private boolean closed;
@@ -154,7 +154,7 @@ public final class ReadWriteLocks {
 		return writer::cancel;
 	}
 
-	/** Registers a writer, and takes a retained seat of this instance out of its way. */
+	/** Registers a writer, and takes a retained slot of this instance out of its way. */
 	void announceWriter(WriteLockAcquirer writer) {
 		this.writers.put(writer.lock(), writer);
 		groupsOf(writer.lock()).forEach(ReaderGroup::endRetention);
@@ -180,14 +180,14 @@ public final class ReadWriteLocks {
 		this.preferredSlot = slot;
 	}
 
-	/** Lets later searches begin with another seat than this one. */
+	/** Lets later searches begin with another slot than this one. */
 	void avoid(int slot) {
 		if (this.preferredSlot == slot) {
 			prefer(anySlotBut(slot));
 		}
 	}
 
-	/** Chooses at random, so that instances that leave one seat do not meet again. */
+	/** Chooses at random, so that instances that leave one slot do not meet again. */
 	int anySlotBut(int slot) {
 		return 1 + (slot + (int) (this.entropy.fraction() * (ReadWriteLockNames.READER_SLOTS - 1)))
 				% ReadWriteLockNames.READER_SLOTS;

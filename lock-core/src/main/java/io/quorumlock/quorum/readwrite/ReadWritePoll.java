@@ -12,8 +12,9 @@ import io.quorumlock.quorum.acquire.FreeLockFinder;
 import io.quorumlock.status.LockClaim;
 
 /**
- * What the nodes say in one round trip about the gate and the lock itself, and optionally
- * about the seats. A look is only a hint, on which exclusion never depends.
+ * A poll, which has what the nodes say in one round trip about the gate and the lock
+ * itself, and optionally about the reader slots. A poll is only a hint, on which
+ * exclusion never depends.
  *
  * @param sentAt when the question was sent, on the monotonic clock
  */
@@ -30,7 +31,7 @@ record ReadWritePoll(long sentAt, FreeLockFinder.Survey survey) {
 			LIMIT + "that many are reading now. If they read all the time, waiting does not help, so use more keys "
 					+ "or fewer instances");
 
-	/** The refusal for a reader whose time runs out while it goes from seat to seat. */
+	/** The refusal for a reader whose time runs out while it goes from slot to slot. */
 	static final AcquireResult SLOTS_TAKEN = new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, null,
 			LIMIT + "the places that this instance has tried were taken");
 
@@ -63,7 +64,7 @@ record ReadWritePoll(long sentAt, FreeLockFinder.Survey survey) {
 		return (writer != null) ? writer.token() : 0;
 	}
 
-	/** Returns the preferred seat if it is free, or else any free seat, or else 0. */
+	/** Returns the preferred slot if it is free, or else any free slot, or else 0. */
 	int freeSlot(int preferred) {
 		return this.survey.isFree(GATE + preferred) ? preferred
 				: this.survey.free()
@@ -74,7 +75,7 @@ record ReadWritePoll(long sentAt, FreeLockFinder.Survey survey) {
 					.orElse(0);
 	}
 
-	/** Returns the refusal for a reader that this look has stopped. */
+	/** Returns the refusal for a reader that this poll has stopped. */
 	AcquireResult refusal() {
 		if (!isLockFree()) {
 			return new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, this.survey.holders().apply(LOCK),

@@ -16,13 +16,14 @@ public class ReadWriteRules {
 	private static final long OPEN_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
 	/**
-	 * Returns the seat that an instance asks for first. Instances should differ in it.
+	 * Returns the reader slot that an instance asks for first. Instances should differ in
+	 * it.
 	 */
 	int firstSlot(String instanceId) {
 		return 1 + Math.floorMod(instanceId.hashCode(), ReadWriteLockNames.READER_SLOTS);
 	}
 
-	/** Returns the seats that a writer takes. */
+	/** Returns the slots that a writer takes. */
 	List<LockName> slotsOfWriter(LockName lock) {
 		return ReadWriteLockNames.readerSlots(lock);
 	}
@@ -37,7 +38,7 @@ public class ReadWriteRules {
 
 	/**
 	 * Returns whether a writer may ask for the lock itself. If it did so earlier, it
-	 * would keep out the readers whose seat it is waiting for.
+	 * would keep out the readers whose slot it is waiting for.
 	 */
 	boolean mayAskForLock(int missingSlots) {
 		return missingSlots == 0;
@@ -48,13 +49,13 @@ public class ReadWriteRules {
 		return missingSlots == 0;
 	}
 
-	/** Returns the seats with whose loss a writer loses its lease. */
+	/** Returns the slots with whose loss a writer loses its lease. */
 	List<QuorumLease> vital(List<QuorumLease> slots) {
 		return List.copyOf(slots);
 	}
 
 	/**
-	 * Returns the seats that a writer releases when it ends.
+	 * Returns the slots that a writer releases when it ends.
 	 * @param begun whether the writer has held the lock, instead of giving up before
 	 */
 	List<QuorumLease> toRelease(List<QuorumLease> slots, boolean begun) {
@@ -62,27 +63,27 @@ public class ReadWriteRules {
 	}
 
 	/**
-	 * Returns how long readers may join after a clear look. The message that a writer
+	 * Returns how long readers may join after a clear poll. The message that a writer
 	 * waits ends this time early, but the message may be lost.
 	 */
 	long openNanos() {
 		return OPEN_NANOS;
 	}
 
-	/** Returns whether a look keeps all readers out, because the lock has a holder. */
+	/** Returns whether a poll keeps all readers out, because the lock has a holder. */
 	boolean seesHolder(ReadWritePoll poll) {
 		return !poll.isLockFree();
 	}
 
-	/** Returns whether a look shows a writer for which the readers must make way. */
+	/** Returns whether a poll shows a writer for which the readers must make way. */
 	boolean seesWriter(ReadWritePoll poll) {
 		return !poll.isGateFree();
 	}
 
 	/**
-	 * Returns whether a seat that has served nobody yet admits the waiting readers
+	 * Returns whether a slot that has served nobody yet admits the waiting readers
 	 * although a writer is at the gate. Otherwise a line of writers would starve them.
-	 * Each writer is overtaken only once, because a node does not pass the seat on to a
+	 * Each writer is overtaken only once, because a node does not pass the slot on to a
 	 * writer that cannot receive messages.
 	 * @param gateToken the token of the writer at the gate, or 0 if it is not known
 	 * @param lastWriter the token of the writer for which the readers last made way
@@ -92,7 +93,7 @@ public class ReadWriteRules {
 	}
 
 	/**
-	 * Returns whether a seat that still has earlier readers admits the stopped readers,
+	 * Returns whether a slot that still has earlier readers admits the stopped readers,
 	 * because the writer that stopped them has given up. Otherwise a writer that tries
 	 * again and again would starve them for as long as one reader is slow.
 	 * @param gateToken the token of the writer at the gate, or 0 if it is not known
@@ -103,21 +104,21 @@ public class ReadWriteRules {
 	}
 
 	/**
-	 * Returns whether waiting readers that find their seat taken try another seat. If a
-	 * writer has gone without leaving them the seat, other readers hold it or come first.
+	 * Returns whether waiting readers that find their slot taken try another slot. If a
+	 * writer has gone without leaving them the slot, other readers hold it or come first.
 	 * @param writers how many writers the readers have seen at the gate while they waited
 	 */
 	boolean changesSlot(int writers) {
 		return writers > 1;
 	}
 
-	/** Returns whether a seat with so many readers may be released. */
+	/** Returns whether a slot with so many readers may be released. */
 	boolean mayLeave(int readers) {
 		return readers == 0;
 	}
 
 	/**
-	 * Reacts to the loss of one reader's lease, as by its maximum hold time. The seat
+	 * Reacts to the loss of one reader's lease, as by its maximum hold time. The slot
 	 * goes on serving the other readers.
 	 */
 	void readerLost(QuorumLease slot) {

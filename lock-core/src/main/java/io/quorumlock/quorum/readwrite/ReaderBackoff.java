@@ -4,7 +4,7 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
 
 /**
- * Spaces out the questions of readers that cannot go on. The pauses grow as the retry
+ * Spaces out the polls of readers that cannot go on. The pauses grow as the retry
  * settings say. Only the engine thread uses this class.
  */
 final class ReaderBackoff {

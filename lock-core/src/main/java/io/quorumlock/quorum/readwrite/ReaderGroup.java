@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The readers of one lock on this instance, who hold one {@link ReaderSlot} together. The
- * seat alone keeps writers out. The share also looks at the gate and at the lock itself,
- * to make way for a writer and to notice a plain holder.
+ * slot alone keeps writers out. The group also polls the gate and the lock itself, to
+ * make way for a writer and to notice a plain holder.
  *
  * <pre>
  * State      Fields                     Next state
- * searching  search, no seat            new, or retired if all readers have left
- * new        seat that is not used yet  open, closed, or searching if it makes way
- * open       seat that is open          closed, or retired after the last reader
- * closed     seat that is not open      open, or searching after the last reader
+ * searching  search, no slot            new, or retired if all readers have left
+ * new        slot that is not used yet  open, closed, or searching if it makes way
+ * open       slot that is open          closed, or retired after the last reader
+ * closed     slot that is not open      open, or searching after the last reader
  * </pre>
  * <p>
  * Events only update the fields. {@link #advance()} draws the conclusions in a task of
@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class ReaderGroup {
 
 	/**
-	 * How long a share without readers remembers the writer for which it has made way.
+	 * How long a group without readers remembers the writer for which it has made way.
 	 */
 	private static final long MEMORY_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -58,7 +58,7 @@ final class ReaderGroup {
 
 	private volatile int waiting;
 
-	/** The search for a seat. It stays until its first look has been used. */
+	/** The search for a slot. It stays until its first poll has been used. */
 	private @Nullable ReaderSlotSearch search;
 
 	/** Why the waiting readers cannot enter, or {@code null} if that is not known. */
@@ -67,16 +67,16 @@ final class ReaderGroup {
 	/** Whether the readers without a wait time have their answer in the obstacle. */
 	private boolean stopped;
 
-	/** The look whose answer is awaited. An answer to any other look is ignored. */
+	/** The poll whose answer is awaited. An answer to any other poll is ignored. */
 	private @Nullable Object polling;
 
-	/** Whether the seat is to be released as soon as it has no reader. */
+	/** Whether the slot is to be released as soon as it has no reader. */
 	private boolean makingWay;
 
 	/** The gate's token of the writer for which the readers make way, or else 0. */
 	private long lastWriter;
 
-	/** Until when the share stays without readers, to remember {@link #lastWriter}. */
+	/** Until when the group stays without readers, to remember {@link #lastWriter}. */
 	private long rememberUntil;
 
 	private Timers.@Nullable Timer timer;
@@ -101,7 +101,7 @@ final class ReaderGroup {
 		return this.leaseTime;
 	}
 
-	/** Lets a caller join the seat if it is open. Any thread may call this method. */
+	/** Lets a caller join the slot if it is open. Any thread may call this method. */
 	boolean join(QueuedCaller caller) {
 		ReaderSlot held = this.slot;
 		return held != null && held.join(caller);
@@ -240,7 +240,7 @@ final class ReaderGroup {
 		advanceSoon();
 	}
 
-	/** Keeps a busy seat open, by looking again before the last look has run out. */
+	/** Keeps a busy slot open, by polling again before the last poll has run out. */
 	void refresh(ReaderSlot held) {
 		if (held == this.slot && this.polling == null) {
 			poll(held);
@@ -268,7 +268,7 @@ final class ReaderGroup {
 		boolean holder = rules.seesHolder(poll);
 		boolean hasTurn = !writer || hasTurnBefore(poll, held);
 		boolean enters = hasTurn && !holder && held.lease().isHeld();
-		// The first look may have passed the gate before a request that waits by now
+		// The first poll may have passed the gate before a request that waits by now
 		boolean isAwaited = writer || (!held.isUsed() && held.lease().contendedForNanos() >= 0);
 		this.makingWay = isAwaited && (enters || !hasTurn);
 		if (!writer) {
@@ -328,19 +328,19 @@ final class ReaderGroup {
 	}
 
 	/**
-	 * Stops new readers, because a request waits for the seat. It is usually a writer.
+	 * Stops new readers, because a request waits for the slot. It is usually a writer.
 	 */
 	void wanted(ReaderSlot held) {
 		if (held == this.slot && held.isUsed()) {
 			held.close();
-			// A look that is under way may have passed the gate before the writer
+			// A poll that is under way may have passed the gate before the writer
 			this.polling = null;
 			this.makingWay = true;
 			advanceSoon();
 		}
 	}
 
-	/** Releases a seat that is only retained, because a writer of this instance asks. */
+	/** Releases a slot that is only retained, because a writer of this instance asks. */
 	void endRetention() {
 		ReaderSlot held = this.slot;
 		if (held != null && held.isUsed() && held.leaveIfEmpty()) {
@@ -369,7 +369,7 @@ final class ReaderGroup {
 		return this.waiting;
 	}
 
-	/** Refuses the readers that wait. Those that hold the seat keep it. */
+	/** Refuses the readers that wait. Those that hold the slot keep it. */
 	void close() {
 		this.closed = true;
 		ReaderSlot held = this.slot;

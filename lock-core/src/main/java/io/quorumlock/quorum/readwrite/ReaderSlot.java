@@ -13,10 +13,10 @@ import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.queue.QueuedCaller;
 
 /**
- * A seat that this instance holds, with the readers that share it. While the seat is
- * <em>open</em>, a reader joins and leaves on its own thread, without asking the nodes or
- * the engine thread. The {@link ReaderGroup} decides when to open, close and release the
- * seat.
+ * A reader slot that this instance holds, with the readers that share it. While the slot
+ * is <em>open</em>, a reader joins and leaves on its own thread, without asking the nodes
+ * or the engine thread. The {@link ReaderGroup} decides when to open, close and release
+ * the slot.
  * <p>
  * This class is thread-safe. It calls neither leases nor callers while it holds its
  * monitor, because they may run listeners.
@@ -34,18 +34,18 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 	/** The readers in the order of their arrival, each with its retain time. */
 	private final Map<CallerLease, Long> readers = new LinkedHashMap<>();
 
-	/** The readers that left last. They wait for the decision to release the seat. */
+	/** The readers that left last. They wait for the decision to release the slot. */
 	private final List<CallerLease> leaving = new ArrayList<>();
 
 	private long openUntil;
 
-	/** Until when the empty seat is retained, as long as it is open. */
+	/** Until when the empty slot is retained, as long as it is open. */
 	private long keptUntil;
 
-	/** Whether the share has set a timer for the end of the retention. */
+	/** Whether the group has set a timer for the end of the retention. */
 	private boolean watched;
 
-	/** Whether the share has been asked to keep the seat open with another look. */
+	/** Whether the group has been asked to keep the slot open with another poll. */
 	private boolean refreshing;
 
 	private boolean used;
@@ -65,7 +65,7 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 		return this.lease;
 	}
 
-	/** Returns whether the seat has ever had a reader. */
+	/** Returns whether the slot has ever had a reader. */
 	synchronized boolean isUsed() {
 		return this.used;
 	}
@@ -83,7 +83,7 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 		openUntil(now());
 	}
 
-	/** Makes a caller a reader if the seat is open, and returns whether that is so. */
+	/** Makes a caller a reader if the slot is open, and returns whether that is so. */
 	boolean join(QueuedCaller caller) {
 		if (!this.lease.isHeld()) {
 			return false;
@@ -139,7 +139,7 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 	@Override
 	public void lost(CallerLease reader) {
 		// The reader's transaction may still be open. At the fence, the next holder of
-		// this seat would have to wait for it, even if that is another reader.
+		// this slot would have to wait for it, even if that is another reader.
 		this.locks.thread().run(() -> this.locks.avoid(this.number));
 		remove(reader, false);
 		this.locks.rules().readerLost(this.lease);
@@ -173,8 +173,8 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 	}
 
 	/**
-	 * Returns how long the seat is still retained without a reader, which is zero or
-	 * negative if it is not. The share must look at the seat again after that time.
+	 * Returns how long the slot is still retained without a reader, which is zero or
+	 * negative if it is not. The group must check the slot again after that time.
 	 */
 	synchronized long watchRetention() {
 		long nanos = retainedNanos();
@@ -182,7 +182,7 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 		return nanos;
 	}
 
-	/** Lets the readers that have left return, because the seat is not released now. */
+	/** Lets the readers that have left return, because the slot is not released now. */
 	void stay() {
 		List<CallerLease> gone;
 		synchronized (this) {
@@ -193,7 +193,7 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 	}
 
 	/**
-	 * Releases the seat unless it has a reader, and returns whether it did. The readers
+	 * Releases the slot unless it has a reader, and returns whether it did. The readers
 	 * that left last return when the nodes have confirmed the release.
 	 */
 	boolean leaveIfEmpty() {
@@ -229,7 +229,7 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 
 	@Override
 	public void contended(QuorumLease contended) {
-		// The seat hears of a waiting request through its tie, not through each reader
+		// The slot hears of a waiting request as the parent lock, not through each reader
 	}
 
 	private long now() {

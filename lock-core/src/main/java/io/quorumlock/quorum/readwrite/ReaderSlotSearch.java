@@ -12,13 +12,13 @@ import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gets a seat for the readers of a {@link ReaderGroup}. It asks for the seat that this
- * instance had last. If that seat is taken, a {@link ReadWritePoll} tells why. Behind a
- * writer, the search stays in the seat's queue, so that it is served before the next
- * writer. If another instance reads on the seat, or gets it first, the search moves to
- * another seat.
+ * Gets a slot for the readers of a {@link ReaderGroup}. It asks for the slot that this
+ * instance had last. If that slot is taken, a {@link ReadWritePoll} tells why. Behind a
+ * writer, the search stays in the slot's queue, so that it is served before the next
+ * writer. If another instance reads on the slot, or gets it first, the search moves to
+ * another slot.
  * <p>
- * The callbacks only note what has happened, and the share calls {@link #advance} in a
+ * The callbacks only note what has happened, and the group calls {@link #advance} in a
  * later task. A request must not be cancelled from within its own callback. Only the
  * engine thread uses this class.
  */
@@ -30,13 +30,13 @@ final class ReaderSlotSearch implements VotingRoundListener {
 
 	private final ReaderBackoff pause;
 
-	/** The seat to ask for, or 0 if a look at all seats has to find one. */
+	/** The slot to ask for, or 0 if a poll of all slots has to find one. */
 	private int number;
 
 	/** Cancels the request that is under way. */
 	private @Nullable Runnable request;
 
-	/** Whether the seat was found taken, so that earlier looks say nothing about now. */
+	/** Whether the slot was found taken, so that earlier polls say nothing about now. */
 	private boolean taken;
 
 	/** How many writers have been seen at the gate while the request was waiting. */
@@ -45,12 +45,12 @@ final class ReaderSlotSearch implements VotingRoundListener {
 	/** The gate's token of the last of them. */
 	private long lastWriter;
 
-	/** Whether the seat was still taken after the first of them had gone. */
+	/** Whether the slot was still taken after the first of them had gone. */
 	private boolean passedOver;
 
 	private boolean polling;
 
-	/** The latest look, until the search has acted on it. */
+	/** The latest poll, until the search has acted on it. */
 	private @Nullable ReadWritePoll poll;
 
 	private boolean over;
@@ -95,7 +95,7 @@ final class ReaderSlotSearch implements VotingRoundListener {
 		return 0;
 	}
 
-	/** Decides what to do about a seat that is taken. */
+	/** Decides what to do about a slot that is taken. */
 	private void judge(ReadWritePoll seen) {
 		if (!seen.isLockFree() || !seen.isGateFree()) {
 			stop(seen.refusal());
@@ -195,7 +195,7 @@ final class ReaderSlotSearch implements VotingRoundListener {
 	}
 
 	/**
-	 * Returns whether the look that went out together with the granted request is still
+	 * Returns whether the poll that went out together with the granted request is still
 	 * awaited.
 	 */
 	boolean awaitsFirstPoll() {
@@ -203,8 +203,8 @@ final class ReaderSlotSearch implements VotingRoundListener {
 	}
 
 	/**
-	 * Returns the look that went out together with the granted request, or {@code null}
-	 * if it has failed or may still show the seat's previous holder.
+	 * Returns the poll that went out together with the granted request, or {@code null}
+	 * if it has failed or may still show the slot's previous holder.
 	 */
 	@Nullable ReadWritePoll firstPoll() {
 		return (!this.taken && this.poll != null && this.poll.isLockFree()) ? this.poll : null;

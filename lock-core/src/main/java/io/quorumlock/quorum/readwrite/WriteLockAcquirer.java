@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
  * <ol>
  * <li>It takes the gate, which lines up the writers of all instances and stops new
  * readers.
- * <li>It waits for all seats at once, and keeps each seat that it gets.
- * <li>It takes the lock itself, with a token above those of all seats.
+ * <li>It waits for all reader slots at once, and keeps each slot that it gets.
+ * <li>It takes the lock itself, with a token above those of all slots.
  * </ol>
  * The lease of the lock itself goes to a {@code LockQueue}, like that of a plain lock. It
- * is held only while all seats are, and the gate and the seats are released with it.
+ * is held only while all slots are, and the gate and the slots are released with it.
  * <p>
- * A failure may be reported in the middle of the request for another seat. That request
- * is cancelled in a later task, or its release would overtake it and the seat would stay
+ * A failure may be reported in the middle of the request for another slot. That request
+ * is cancelled in a later task, or its release would overtake it and the slot would stay
  * taken. Only the engine thread uses this class, unless a method says otherwise.
  */
 final class WriteLockAcquirer implements VotingRoundListener {
@@ -71,7 +71,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 
 	private boolean hasAskedForLock;
 
-	/** Whether another request is known to wait for the gate or a seat. */
+	/** Whether another request is known to wait for the gate or a slot. */
 	private boolean contended;
 
 	/** Whether the lease has been handed out. */
@@ -199,7 +199,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 
 	private void begin(QuorumLease whole) {
 		List<QuorumLease> vital = this.locks.rules().vital(this.slots);
-		// A seat whose deadline has passed reports its loss now, which restarts the
+		// A slot whose deadline has passed reports its loss now, which restarts the
 		// writer
 		if (vital.stream().allMatch(QuorumLease::isHeld) && !this.over) {
 			this.begun = true;
@@ -235,7 +235,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 		giveUpAndThen(() -> this.failed.accept(result));
 	}
 
-	/** Begins again if there is time left, because the gate or a seat has been lost. */
+	/** Begins again if there is time left, because the gate or a slot has been lost. */
 	private void restart() {
 		giveUpAndThen(() -> {
 			if (leftNanos() <= 0) {
@@ -285,7 +285,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 	}
 
 	/**
-	 * Releases the gate after the seats. Otherwise, the next writer could ask for a seat
+	 * Releases the gate after the slots. Otherwise, the next writer could ask for a slot
 	 * before all nodes have passed it on to the readers that wait for it.
 	 */
 	private void giveBack() {
@@ -323,7 +323,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 		}
 	}
 
-	/** The tie of the gate and of each seat. */
+	/** The parent of the gate and of each slot. */
 	private final class Part implements ParentLock {
 
 		@Override
@@ -338,7 +338,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 
 	}
 
-	/** The tie of the lock itself. */
+	/** The parent of the lock itself. */
 	private final class Whole implements ParentLock {
 
 		private final List<QuorumLease> vital;

@@ -11,9 +11,9 @@ import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What this instance has concluded from the answers to its beats on one node: whether it
- * is known, which roll it has, and whether it may report that roll. This class sends
- * nothing and has no timers.
+ * What this instance has concluded from the answers to its heartbeats on one node:
+ * whether it is known, which membership view it has, and whether it may report that view.
+ * This class sends nothing and has no timers.
  */
 final class MembershipState {
 
@@ -31,7 +31,9 @@ final class MembershipState {
 	/** When the node created this instance's first entry of that incarnation. */
 	private long enteredAt;
 
-	/** The numbers of the latest beat that was sent, and of the latest that counted. */
+	/**
+	 * The numbers of the latest heartbeat that was sent, and of the latest that counted.
+	 */
 	private long lastSent;
 
 	private long lastHeard;
@@ -40,20 +42,22 @@ final class MembershipState {
 
 	private MembershipView view = MembershipView.NONE;
 
-	/** Until when the roll is good, or {@code null} if it is not. */
+	/** Until when the view is good, or {@code null} if it is not. */
 	private @Nullable Moment goodUntil;
 
-	/** The name of the roll that was last given up, and the last beat sent before. */
+	/**
+	 * The name of the view that was last given up, and the last heartbeat sent before.
+	 */
 	private long givenUp;
 
 	private long givenUpAfter;
 
-	/** Whether the node was sealed when it last voted. */
+	/** Whether the node was flagged when it last voted. */
 	private boolean wasFlagged = true;
 
 	private Outlook outlook = Outlook.KNOWN;
 
-	/** How many members of this instance's roll have not reported it. */
+	/** How many members of this instance's view have not reported it. */
 	private int awaited;
 
 	MembershipState(RollCallSettings settings, Ticker ticker) {
@@ -82,12 +86,12 @@ final class MembershipState {
 		return this.awaited;
 	}
 
-	/** Returns the number of the latest beat, or zero if none was sent. */
+	/** Returns the number of the latest heartbeat, or zero if none was sent. */
 	long lastSent() {
 		return this.lastSent;
 	}
 
-	/** Returns the number for a beat that is about to be sent. */
+	/** Returns the number for a heartbeat that is about to be sent. */
 	long nextHeartbeat() {
 		return ++this.lastSent;
 	}
@@ -98,7 +102,7 @@ final class MembershipState {
 		return until != null && until.isAhead(this.ticker);
 	}
 
-	/** Returns whether this instance would report its roll after a loss right now. */
+	/** Returns whether this instance would report its view after a loss right now. */
 	boolean hasGoodView() {
 		return this.goodUntil != null && this.rules.wasGoodAtBeginning(this.goodUntil.remainingNanos(this.ticker), 0);
 	}
@@ -115,7 +119,7 @@ final class MembershipState {
 				: Report.NONE;
 	}
 
-	/** Gives up a roll for good. The next beats tell the node. */
+	/** Gives up a view for good. The next heartbeats tell the node. */
 	void giveUp(long name) {
 		if (name != 0 && name != this.givenUp) {
 			this.givenUp = name;
@@ -128,7 +132,7 @@ final class MembershipState {
 	}
 
 	/**
-	 * Draws the conclusions from the answer to a beat.
+	 * Draws the conclusions from the answer to a heartbeat.
 	 * @return whether the answer counts, which one that was overtaken does not
 	 */
 	boolean hear(Answer.RollCallStatus answer, long number, Moment sentAt) {
@@ -182,7 +186,7 @@ final class MembershipState {
 		/** The node votes, and this instance is known. */
 		KNOWN,
 
-		/** The node votes, and this instance waits for a roll. */
+		/** The node votes, and this instance waits for a view. */
 		NEWCOMER,
 
 		/** The node is quarantined, and has users that do not take part. */
@@ -191,10 +195,10 @@ final class MembershipState {
 		/** The node is quarantined, and this instance was its only user. */
 		ALONE,
 
-		/** The node is quarantined, and this instance had no good roll. */
+		/** The node is quarantined, and this instance had no good view. */
 		NO_VIEW,
 
-		/** The node is quarantined, and this instance reports its roll. */
+		/** The node is quarantined, and this instance reports its view. */
 		CALLING;
 
 		boolean isQuarantined() {

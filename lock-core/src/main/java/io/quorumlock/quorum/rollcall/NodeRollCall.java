@@ -17,15 +17,17 @@ import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends this instance's beats to one node, and acts on what its {@link MembershipState}
- * concludes from the answers. A beat takes the place of every status query, so it
- * accompanies each renewal. Between renewals, one timer sends the next beat when it is
- * needed. The node's announcements only make that sooner, so they may be lost.
+ * Sends this instance's heartbeats to one node, and acts on what its
+ * {@link MembershipState} concludes from the answers. A heartbeat takes the place of
+ * every status query, so it accompanies each renewal. Between renewals, one timer sends
+ * the next heartbeat when it is needed. The node's announcements only make that sooner,
+ * so they may be lost.
  */
 final class NodeRollCall {
 
 	/**
-	 * After this many failures in a row, a beat is only repeated at the usual interval.
+	 * After this many failures in a row, a heartbeat is only repeated at the usual
+	 * interval.
 	 */
 	private static final int QUICK_RETRIES = 5;
 
@@ -51,13 +53,13 @@ final class NodeRollCall {
 
 	private int failures;
 
-	/** The pause of a newcomer, which grows while it waits for a roll. */
+	/** The pause of a newcomer, which grows while it waits for a membership view. */
 	private long newcomerNanos;
 
-	/** The latest announcement that no beat has answered yet. */
+	/** The latest announcement that no heartbeat has answered yet. */
 	private @Nullable News news;
 
-	/** From when a beat may answer another announcement. */
+	/** From when a heartbeat may answer another announcement. */
 	private long attentiveAt;
 
 	private final ProtocolFlagDelay flagDelay;
@@ -68,7 +70,7 @@ final class NodeRollCall {
 
 	private boolean isOver;
 
-	/** Whether only a roll is missing, as far as this instance knows. */
+	/** Whether only a view is missing, as far as this instance knows. */
 	private volatile boolean awaitsView = true;
 
 	NodeRollCall(int node, NodeLink link, RestartGuard guard, RollCall all, RollCallSettings settings,
@@ -90,7 +92,7 @@ final class NodeRollCall {
 	}
 
 	String describe(boolean isQuarantined) {
-		// A health check may have seen a change of which no beat has told yet
+		// A health check may have seen a change of which no heartbeat has told yet
 		return (isCalled() && this.membership.outlook().isQuarantined() == isQuarantined) ? this.log.describe() : "";
 	}
 
@@ -99,7 +101,7 @@ final class NodeRollCall {
 		return !this.settings.guard().isZero() && this.link.usesRollCall();
 	}
 
-	/** Returns whether only a roll is missing. Any thread may call this method. */
+	/** Returns whether only a view is missing. Any thread may call this method. */
 	boolean awaitsView() {
 		return this.awaitsView && this.link.isConnected();
 	}
@@ -111,7 +113,7 @@ final class NodeRollCall {
 	}
 
 	/**
-	 * Sends a beat now.
+	 * Sends a heartbeat now.
 	 * @return {@code false} if this instance does not take part, and has sent nothing
 	 */
 	boolean sendHeartbeat() {
@@ -129,8 +131,9 @@ final class NodeRollCall {
 	}
 
 	/**
-	 * Gives up the roll. Unless this instance keeps locks, the node also removes its
-	 * entry. If the node turns out to be in a quarantine, a second beat reports the roll.
+	 * Gives up the view. Unless this instance keeps locks, the node also removes its
+	 * entry. If the node turns out to be in a quarantine, a second heartbeat reports the
+	 * view.
 	 * @param done runs at least once, when the node has answered or timed out
 	 */
 	void leave(boolean keepsLocks, Runnable done) {
@@ -212,7 +215,7 @@ final class NodeRollCall {
 			sendHeartbeatWithin(this.newcomerNanos);
 		}
 		else if (!this.membership.view().equals(answer.view()) && number == this.membership.lastSent()) {
-			// The roll was given up, and no beat is under way that says so
+			// The view was given up, and no heartbeat is under way that says so
 			sendHeartbeatWithin(this.settings.shortNanos(200));
 		}
 	}
@@ -233,7 +236,7 @@ final class NodeRollCall {
 		}
 		else if ((outlook == Outlook.CALLING || outlook == Outlook.NO_VIEW)
 				&& -earlyNanos < this.settings.viewTime().toNanos()) {
-			// The first moments matter most. Without a roll, other instances may report
+			// The first moments matter most. Without a view, other instances may report
 			boolean isUrgent = outlook == Outlook.CALLING && -earlyNanos < this.settings.shortNanos(1);
 			sendHeartbeatWithin(this.settings.shortNanos(isUrgent ? 10 : 2));
 		}
@@ -256,14 +259,14 @@ final class NodeRollCall {
 			this.isListening = true;
 			this.link.subscribe(MembershipRules.CHANNEL, this::received);
 			this.all.listen();
-			// The roll may change before the subscription is in place
+			// The view may change before the subscription is in place
 			sendHeartbeatWithin(this.settings.shortNanos(10));
 		}
 	}
 
 	/**
-	 * Beats after a moment, unless this instance has the announced roll. A newcomer does
-	 * not wait for its turn, and has nothing to give up.
+	 * Sends a heartbeat after a moment, unless this instance has the announced view. A
+	 * newcomer does not wait for its turn, and has nothing to give up.
 	 */
 	private void received(String text) {
 		News announced = LineCodec.read(text,
@@ -278,10 +281,10 @@ final class NodeRollCall {
 	}
 
 	/**
-	 * Gives up a roll that was announced as outdated. That happens only just before a
-	 * beat, because the roll can still end a quarantine until then. The larger a fleet
-	 * is, the longer the next announcement has to wait, so that one beat answers many
-	 * starts.
+	 * Gives up a view that was announced as outdated. That happens only just before a
+	 * heartbeat, because the view can still end a quarantine until then. The larger a
+	 * fleet is, the longer the next announcement has to wait, so that one heartbeat
+	 * answers many starts.
 	 */
 	private void answerNews() {
 		News announced = this.news;
@@ -313,7 +316,7 @@ final class NodeRollCall {
 		}
 	}
 
-	/** An announcement that a roll is new or outdated. */
+	/** An announcement that a view is new or outdated. */
 	private record News(long view, boolean isOutdated) {
 	}
 

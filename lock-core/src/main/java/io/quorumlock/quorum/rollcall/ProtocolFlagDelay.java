@@ -7,12 +7,12 @@ import io.quorumlock.node.StatusRules;
 import io.quorumlock.time.Ticker;
 
 /**
- * Remembers how long a node should stay unsealed, because the node forgets that with its
- * data.
+ * Remembers for how long the protocol flag of a node should be delayed, because the node
+ * forgets that with its data.
  * <p>
  * An idle instance of an older version leaves no trace on a node, yet its health checks
- * break each seal, and so cause a quarantine. If a seal is broken that the node has
- * waited a day for, this instance therefore keeps the node unsealed for as long as it
+ * break each flag, and so cause a quarantine. If a flag is broken that the node has
+ * waited a day for, this instance therefore keeps the node unflagged for as long as it
  * runs.
  */
 final class ProtocolFlagDelay {

@@ -60,7 +60,7 @@ public final class RollCall implements RestartGuard.Heartbeats {
 		}
 	}
 
-	/** Schedules the first beats, unless connecting has already sent them. */
+	/** Schedules the first heartbeats, unless connecting has already sent them. */
 	public void start() {
 		this.calls.forEach(NodeRollCall::start);
 	}
@@ -118,8 +118,9 @@ public final class RollCall implements RestartGuard.Heartbeats {
 
 	/**
 	 * Returns whether leases would be granted but be short, because this instance has not
-	 * received a roll yet. That lasts for about 30 seconds at most. The result is
-	 * {@code false} while the store cannot grant locks. Any thread may call this method.
+	 * received a membership view yet. That lasts for about 30 seconds at most. The result
+	 * is {@code false} while the store cannot grant locks. Any thread may call this
+	 * method.
 	 */
 	public boolean isNewcomer() {
 		return !isKnown() && isQuorum((call) -> trusts(call) || call.awaitsView());

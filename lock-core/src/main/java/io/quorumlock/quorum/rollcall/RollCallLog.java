@@ -34,7 +34,10 @@ final class RollCallLog {
 
 	private boolean isLogged;
 
-	/** The latest status of a quarantine in which this instance reports its roll. */
+	/**
+	 * The latest status of a quarantine in which this instance reports its membership
+	 * view.
+	 */
 	private Answer.@Nullable VotingStatus called;
 
 	private int members;
@@ -51,14 +54,15 @@ final class RollCallLog {
 		int awaited = this.membership.awaited();
 		return switch (this.membership.outlook()) {
 			case KNOWN -> "";
-			case NEWCOMER -> "this instance is new on the roll, and is waiting to be admitted by a running instance";
+			case NEWCOMER ->
+				"this instance is new in the roll call, and is waiting to be admitted by a running " + "instance";
 			case NOT_FLAGGED -> "there is no roll call, because an instance without it has used the store within a "
 					+ "day. That instance may have lock.roll-call=false, connect through a pooler, or belong to "
 					+ "another application";
 			case ALONE -> "there is no roll call, because this instance was the only one. For a shorter wait, run a "
 					+ "second instance or shorten the lease time";
-			case NO_VIEW -> "this instance cannot answer the roll call, because it has no recent roll. The other "
-					+ "instances may still end the quarantine";
+			case NO_VIEW -> "this instance cannot answer the roll call, because it does not know how many instances "
+					+ "have been running lately. The other instances may still end the quarantine";
 			case CALLING ->
 				(awaited <= 0) ? "all instances have reported back, so the roll call ends this as soon as that is safe"
 						: "the roll call is waiting for " + awaited + " of " + this.membership.view().members()

@@ -24,14 +24,14 @@ public class RollCallRules {
 	}
 
 	/**
-	 * Returns whether the roll in an answer may be taken. A beat from before a roll was
-	 * given up may be answered with that very roll.
+	 * Returns whether the membership view in an answer may be taken. A heartbeat from
+	 * before a view was given up may be answered with that very view.
 	 */
 	boolean mayTake(long number, long givenUpAfter) {
 		return number > givenUpAfter;
 	}
 
-	/** Returns whether a roll that was given up is no longer reported. */
+	/** Returns whether a view that was given up is no longer reported. */
 	boolean forgetsWhatIsGivenUp() {
 		return true;
 	}
@@ -50,8 +50,8 @@ public class RollCallRules {
 	}
 
 	/**
-	 * Returns whether a roll was good when the incarnation began.
-	 * @param leftNanos how much longer the roll is good, which may be negative
+	 * Returns whether a view was good when the incarnation began.
+	 * @param leftNanos how much longer the view is good, which may be negative
 	 * @param ageNanos how old the incarnation is at least
 	 */
 	boolean wasGoodAtBeginning(long leftNanos, long ageNanos) {
@@ -59,14 +59,14 @@ public class RollCallRules {
 	}
 
 	/**
-	 * Returns whether a seal that is broken again is the last. See
+	 * Returns whether a protocol flag that is broken again is the last. See
 	 * {@link ProtocolFlagDelay}.
 	 */
 	boolean givesUpFlagging() {
 		return true;
 	}
 
-	/** Returns whether an instance that shuts down is taken off the rolls. */
+	/** Returns whether an instance that shuts down is removed from the views. */
 	boolean leaves(boolean keepsLocks) {
 		return !keepsLocks;
 	}

@@ -17,14 +17,15 @@ import io.quorumlock.time.Moment;
 public record RollCallSettings(Duration guard, ClockDrift drift, RollCallRules rules) {
 
 	/**
-	 * Returns how long a roll stays good. It must run out within a whole quarantine,
-	 * after which newcomers become known without the instances that have not come back.
+	 * Returns how long a membership view stays good. It must run out within a whole
+	 * quarantine, after which newcomers become known without the instances that have not
+	 * come back.
 	 */
 	Duration viewTime() {
 		return Duration.ofMillis(MembershipRules.viewMillis(this.guard.toMillis()));
 	}
 
-	/** Returns the time between the beats of an idle instance. */
+	/** Returns the time between the heartbeats of an idle instance. */
 	long heartbeatNanos() {
 		return viewTime().toNanos() / 3;
 	}

@@ -11,46 +11,50 @@
  * <p>
  * The comments use these words:
  * <ul>
- * <li>An instance <em>beats</em> on a node, which creates or renews its <em>entry</em>.
- * An entry lasts for one restart guard, and only in its incarnation.
- * <li>A node has one <em>roll</em>: a name, and the number of entries when the roll
- * began. The instances of those entries are its <em>members</em>. A voting node answers
- * each beat with its roll, which the instance then has <em>taken</em>.
- * <li>A roll is <em>outdated</em> when an entry is created or removed, or expires. The
- * node announces that, and no longer hands the roll out.
- * <li>A member that hears of this, or that leaves, <em>gives up</em> the roll, and names
- * it in its next beat. It never takes or reports that roll again.
- * <li>The node replaces an outdated roll as soon as it is <em>void</em>: a member has
+ * <li>An instance sends <em>heartbeats</em> to a node, each of which creates or renews
+ * its <em>entry</em>. An entry lasts for one restart guard, and only in its incarnation.
+ * <li>A node has one <em>membership view</em>, or view for short: a name, and the number
+ * of entries when the view began. The instances of those entries are its
+ * <em>members</em>. A voting node answers each heartbeat with its view, which the
+ * instance then has <em>taken</em>.
+ * <li>A view is <em>outdated</em> when an entry is created or removed, or expires. The
+ * node announces that, and no longer hands the view out.
+ * <li>A member that hears of this, or that leaves, <em>gives up</em> the view, and names
+ * it in its next heartbeat. It never takes or reports that view again.
+ * <li>The node replaces an outdated view as soon as it is <em>void</em>: a member has
  * given it up, a member never took it, or it is no longer good for anybody.
- * <li>An instance is <em>known</em> once it has received a roll. It stays known while it
+ * <li>An instance is <em>known</em> once it has received a view. It stays known while it
  * renews its entry without a gap, also through a quarantine.
  * <li>A <em>newcomer</em> is not known. It gets locks, but counts each vote only for the
  * <em>short time</em>, which is two seconds.
- * <li>A roll is <em>good</em> for 30 seconds, at most for one restart guard, if it has at
- * least two members and the node is {@linkplain io.quorumlock.node.ProtocolFlag sealed}.
+ * <li>A view is <em>good</em> for 30 seconds, at most for one restart guard, if it has at
+ * least two members and the node is <em>flagged</em>, which means that it has the
+ * {@linkplain io.quorumlock.node.ProtocolFlag protocol flag}.
  * <li>An instance is <em>ready</em> for an incarnation when it counts no vote from an
  * earlier one, usually because it has registered all its leases again. In a quarantine,
- * it then <em>reports</em> its roll, if that was good when the incarnation began.
- * <li>The node <em>lifts</em> the quarantine when all members have reported one roll, and
- * the short time has passed since the first beat. It then keeps that roll as outdated.
+ * it then <em>reports</em> its view, if that was good when the incarnation began.
+ * <li>The node <em>ends the quarantine early</em> when all members have reported one
+ * view, and the short time has passed since the first heartbeat. It then keeps that view
+ * as outdated.
  * </ul>
  * <p>
- * <b>Why it is safe.</b> A node hands out a new roll only when the former roll can never
- * lift again. So only one roll can lift, and every known instance is a member of it. At a
- * lift, each known instance has therefore registered what it holds, and each earlier vote
- * of a newcomer has run out. All times count from the moment at which a request was sent.
- * If a lift does not come, the quarantine ends after one restart guard.
+ * <b>Why it is safe.</b> A node hands out a new view only when the former view can never
+ * end a quarantine again. So only one view can end a quarantine, and every known instance
+ * is a member of it. At an early end, each known instance has therefore registered what
+ * it holds, and each earlier vote of a newcomer has run out. All times count from the
+ * moment at which a request was sent. If an early end does not come, the quarantine ends
+ * after one restart guard.
  * <p>
- * <b>Why a start is quick.</b> A lift needs every member, so one member is enough to
- * cancel a roll. A killed instance thus delays nobody while another member runs. The roll
- * of a lone instance is never good, so that its successor needs nobody. Only if all of
- * two or more members are killed or paused does a newcomer wait for their roll to run
+ * <b>Why a start is quick.</b> An early end needs every member, so one member is enough
+ * to cancel a view. A killed instance thus delays nobody while another member runs. The
+ * view of a lone instance is never good, so that its successor needs nobody. Only if all
+ * of two or more members are killed or paused does a newcomer wait for their view to run
  * out, because they look like disconnected instances that will report after a loss.
  * <p>
- * <b>Version 0.4</b> has a roll call in which each instance lifts with a list of its own.
- * It takes the present seal for a loss, and an entry of this version for a session of
- * version 0.3, so that it gets no further good list. Under its seal, no roll is handed
- * out until its lists have run out.
+ * <b>Version 0.4</b> has a roll call in which each instance ends a quarantine with a list
+ * of its own. It takes the present flag for a loss, and an entry of this version for a
+ * session of version 0.3, so that it gets no further good list. Under its flag, no view
+ * is handed out until its lists have run out.
  * <p>
  * {@link io.quorumlock.node.MembershipRules} has the node's decisions, and
  * {@link RollCallRules} those of an instance. {@link MembershipState} has an instance's

@@ -3,7 +3,7 @@ package io.quorumlock.quorum.session;
 import io.quorumlock.quorum.rollcall.RollCall;
 
 /**
- * This instance as the nodes know it.
+ * The identity by which the nodes know this instance.
  *
  * @param id the public id, which other instances see when a lock is taken
  * @param replyChannel the channel for messages about the leases of this instance. Anyone

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What an attempt proposes, round by round, to nodes that answer as they are told.
+ * What an attempt proposes, in each voting round, to nodes that answer as they are told.
  */
 class AttemptTests {
 
@@ -42,7 +42,8 @@ class AttemptTests {
 
 	/**
 	 * Found by the simulation in the history of seed 718: a node that granted in one
-	 * round refused the same proposal in the next, so that the attempt barred itself.
+	 * voting round refused the same proposal in the next, so that the attempt barred
+	 * itself.
 	 */
 	@Test
 	void eachRoundProposesAboveTheEarlierRoundsOfTheSameAttempt() {
@@ -52,7 +53,7 @@ class AttemptTests {
 		assertThat(nodes).allSatisfy((node) -> {
 			assertThat(node.proposals).hasSize(3);
 			assertThat(node.proposals.get(1)).isGreaterThan(FENCE);
-			assertThat(node.proposals.get(2)).as("above the block that the second round reserved")
+			assertThat(node.proposals.get(2)).as("above the block that the second voting round reserved")
 				.isGreaterThan(node.proposals.get(1) + BLOCK - 1);
 		});
 	}

@@ -107,7 +107,7 @@ final class LinkMutants {
 		};
 	}
 
-	/** A text counts as saved by each node that it was sent to. */
+	/** A value counts as saved by each node that it was sent to. */
 	static NodeLink savingUnconfirmed(LeaseNode node, LinkSettings settings, Ticker ticker, Timers timers) {
 		return new NodeLink(node, settings, ticker, timers) {
 

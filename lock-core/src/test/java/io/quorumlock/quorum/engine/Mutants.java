@@ -51,13 +51,13 @@ final class Mutants {
 			new Mutant("no restart guard").withGuard(Duration.ZERO),
 			new Mutant("session that outlives a restart").withRules(NodeMutants.KEEPING_SESSIONS)
 				.withPlans((plan) -> plan.focused(3, 5, Fault.TAIL_LOST, Fault.CUT)),
-			new Mutant("mark not lost with each table").withRules(NodeMutants.MISSING_EMPTIED_TABLES)
+			new Mutant("marker not lost with each table").withRules(NodeMutants.MISSING_EMPTIED_TABLES)
 				.withPlans((plan) -> plan.focused(1, 5, Fault.TABLE_EMPTIED)),
-			new Mutant("mark that is copied with the data").withRules(NodeMutants.MISSING_COPIES)
+			new Mutant("marker that is copied with the data").withRules(NodeMutants.MISSING_COPIES)
 				.withPlans((plan) -> plan.focused(1, 5, Fault.OLDER_DATA)),
-			new Mutant("mark that outlives a restart").withRules(NodeMutants.MISSING_RESTARTS)
+			new Mutant("marker that outlives a restart").withRules(NodeMutants.MISSING_RESTARTS)
 				.withPlans((plan) -> plan.focused(1, 5, Fault.TAIL_LOST)),
-			new Mutant("mark from the future accepted").withRules(NodeMutants.WAITING_FOR_THE_FUTURE)
+			new Mutant("marker from the future accepted").withRules(NodeMutants.WAITING_FOR_THE_FUTURE)
 				.withPlans((plan) -> plan.focused(1, 5, Fault.NODE_CLOCK_CORRECTED)),
 			new Mutant("fence from the future that no token may exceed")
 				.withRules(NodeMutants.KEEPING_TOKENS_BELOW_FENCES)

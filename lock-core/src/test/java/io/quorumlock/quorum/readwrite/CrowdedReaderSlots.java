@@ -1,8 +1,8 @@
 package io.quorumlock.quorum.readwrite;
 
 /**
- * The rules of production, except that all instances begin with one of two seats. Real
- * instances meet on a seat by chance, but those of the simulation never would.
+ * The rules of production, except that all instances begin with one of two slots. Real
+ * instances meet on a slot by chance, but those of the simulation never would.
  */
 public class CrowdedReaderSlots extends ReadWriteRules {
 

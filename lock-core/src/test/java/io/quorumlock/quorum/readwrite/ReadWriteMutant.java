@@ -16,14 +16,14 @@ import io.quorumlock.simulation.ReadWriteHistories;
 public final class ReadWriteMutant extends ReadWriteHistories {
 
 	private static final List<ReadWriteMutant> ALL = List
-		.of(new ReadWriteMutant("a writer omits a seat", 0, new CrowdedReaderSlots() {
+		.of(new ReadWriteMutant("a writer omits a reader slot", 0, new CrowdedReaderSlots() {
 
 			@Override
 			List<LockName> slotsOfWriter(LockName lock) {
 				return super.slotsOfWriter(lock).subList(1, ReadWriteLockNames.READER_SLOTS);
 			}
 
-		}), new ReadWriteMutant("a writer starts before it has the last seat", 0, new CrowdedReaderSlots() {
+		}), new ReadWriteMutant("a writer starts before it has the last reader slot", 0, new CrowdedReaderSlots() {
 
 			@Override
 			boolean mayAskForLock(int missingSlots) {
@@ -42,28 +42,28 @@ public final class ReadWriteMutant extends ReadWriteHistories {
 				return LockName.of("another-lock");
 			}
 
-		}), new ReadWriteMutant("a writer takes the lock itself before the seats", 3, new CrowdedReaderSlots() {
+		}), new ReadWriteMutant("a writer takes the lock itself before the reader slots", 3, new CrowdedReaderSlots() {
 
 			@Override
 			boolean mayAskForLock(int missingSlots) {
 				return true;
 			}
 
-		}), new ReadWriteMutant("a writer that gives up keeps its seats", 0, new CrowdedReaderSlots() {
+		}), new ReadWriteMutant("a writer that gives up keeps its reader slots", 0, new CrowdedReaderSlots() {
 
 			@Override
 			List<QuorumLease> toRelease(List<QuorumLease> slots, boolean begun) {
 				return begun ? List.copyOf(slots) : List.of();
 			}
 
-		}), new ReadWriteMutant("a writer ignores a lost seat", 22, new CrowdedReaderSlots() {
+		}), new ReadWriteMutant("a writer ignores a lost reader slot", 22, new CrowdedReaderSlots() {
 
 			@Override
 			List<QuorumLease> vital(List<QuorumLease> slots) {
 				return List.of();
 			}
 
-		}).amongStrayGrants(), new ReadWriteMutant("readers leave their seat before the last one has ended", 0,
+		}).amongStrayGrants(), new ReadWriteMutant("readers leave their slot before the last one has ended", 0,
 				new CrowdedReaderSlots() {
 
 					@Override
@@ -157,7 +157,7 @@ public final class ReadWriteMutant extends ReadWriteHistories {
 		return this.likelySeed;
 	}
 
-	/** Chooses the histories in which one seat can be lost without the others. */
+	/** Chooses the histories in which one slot can be lost without the others. */
 	private ReadWriteMutant amongStrayGrants() {
 		this.plans = (seed) -> Plan.of(8 * seed + 7).focused(3, 8, Fault.CUT);
 		return this;

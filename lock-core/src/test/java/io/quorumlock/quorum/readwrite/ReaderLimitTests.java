@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static io.quorumlock.quorum.readwrite.Tenants.READ;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests what readers are told if more instances read a key than there are seats. */
+/** Tests what readers are told if more instances read a key than there are slots. */
 class ReaderLimitTests {
 
 	private final Tenants tenants = new Tenants();

@@ -33,10 +33,11 @@ class ReaderSlotInterleavingTests {
 	@Test
 	void everyInterleavingEndsWell() {
 		Map<String, Consumer<Race>> races = new TreeMap<>();
-		races.put("readerNeverJoinsASeatThatIsBeingReleased", this::readerNeverJoinsAReaderSlotThatIsBeingReleased);
-		races.put("readerThatJoinsALostSeatIsTold", this::readerThatJoinsALostReaderSlotIsTold);
-		races.put("lastTwoReadersFreeTheSeatAndReturn", this::lastTwoReadersFreeTheReaderSlotAndReturn);
-		races.put("releaseOfALostSeatsReaderReturns", this::releaseOfALostReaderSlotsReaderReturns);
+		races.put("readerNeverJoinsAReaderSlotThatIsBeingReleased",
+				this::readerNeverJoinsAReaderSlotThatIsBeingReleased);
+		races.put("readerThatJoinsALostReaderSlotIsTold", this::readerThatJoinsALostReaderSlotIsTold);
+		races.put("lastTwoReadersFreeTheReaderSlotAndReturn", this::lastTwoReadersFreeTheReaderSlotAndReturn);
+		races.put("releaseOfALostReaderSlotsReaderReturns", this::releaseOfALostReaderSlotsReaderReturns);
 		Race.explore(Cases.count(40, 500), races);
 	}
 

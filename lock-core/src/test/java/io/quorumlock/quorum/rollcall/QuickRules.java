@@ -10,7 +10,7 @@ public class QuickRules extends RollCallRules {
 		return Duration.ofMillis(300);
 	}
 
-	/** The more often older instances meet a seal, the more the simulation sees. */
+	/** The more often older instances meet a flag, the more the simulation sees. */
 	@Override
 	boolean givesUpFlagging() {
 		return false;

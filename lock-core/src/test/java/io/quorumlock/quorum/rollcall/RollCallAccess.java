@@ -8,7 +8,7 @@ public final class RollCallAccess {
 	private RollCallAccess() {
 	}
 
-	/** Returns the roll that an instance would report after a loss right now. */
+	/** Returns the view that an instance would report after a loss right now. */
 	public static MembershipView goodView(RollCall instance, int node) {
 		MembershipState membership = instance.membership(node);
 		return membership.hasGoodView() ? membership.view() : MembershipView.NONE;

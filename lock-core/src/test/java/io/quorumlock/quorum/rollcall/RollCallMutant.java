@@ -55,7 +55,7 @@ public final class RollCallMutant extends RollCallHistories {
 			Moment trustedUntil(Moment brief, Moment knownUntil, boolean isOfPresentEpoch) {
 				return brief.plus(Plan.LEASE.toNanos());
 			}
-		}).caughtBy(42), of("roll that never runs out", new QuickRules() {
+		}).caughtBy(42), of("view that never runs out", new QuickRules() {
 			@Override
 			boolean wasGoodAtBeginning(long leftNanos, long ageNanos) {
 				return true;
@@ -83,13 +83,13 @@ public final class RollCallMutant extends RollCallHistories {
 					boolean leaves(boolean keepsLocks) {
 						return true;
 					}
-				}).on(Fault.CLOSE, Fault.FLUSH), of("roll that was given up is reported", new QuickRules() {
+				}).on(Fault.CLOSE, Fault.FLUSH), of("view that was given up is reported", new QuickRules() {
 					@Override
 					boolean forgetsWhatIsGivenUp() {
 						return false;
 					}
 				}).on(Fault.DELAY, Fault.CUT, Fault.CLOSE).caughtBy(24),
-				of("roll that was given up is taken again", new QuickRules() {
+				of("view that was given up is taken again", new QuickRules() {
 					@Override
 					boolean mayTake(long number, long givenUpAfter) {
 						return true;
@@ -98,22 +98,22 @@ public final class RollCallMutant extends RollCallHistories {
 	}
 
 	private static List<RollCallMutant> ofJoining() {
-		return List.of(of("join does not outdate the roll", new QuickNodeRules() {
+		return List.of(of("join does not outdate the view", new QuickNodeRules() {
 			@Override
 			protected MembershipViewRecord joined(MembershipViewRecord record) {
 				return record;
 			}
-		}), of("join replaces the roll at once", new QuickNodeRules() {
+		}), of("join replaces the view at once", new QuickNodeRules() {
 			@Override
 			protected MembershipViewRecord joined(MembershipViewRecord record) {
 				return givenUp(record);
 			}
-		}), of("non-member gives the roll up", new QuickNodeRules() {
+		}), of("non-member gives the view up", new QuickNodeRules() {
 			@Override
 			protected boolean mayGiveUp(MembershipViewRecord record, MembershipEntry entry) {
 				return true;
 			}
-		}), of("non-member voids the roll by leaving", new QuickNodeRules() {
+		}), of("non-member voids the view by leaving", new QuickNodeRules() {
 			@Override
 			protected boolean givesUp(Operation.Heartbeat heartbeat, MembershipViewRecord record,
 					MembershipEntry entry) {
@@ -128,7 +128,7 @@ public final class RollCallMutant extends RollCallHistories {
 								|| (record.state() == State.OUTDATED && mayGiveUp(record, entry));
 					}
 				}).on(Fault.DEAFNESS, Fault.ONE_WAY_CUT, Fault.CLOSE).caughtBy(186),
-				of("giving up names no roll", new QuickNodeRules() {
+				of("giving up names no view", new QuickNodeRules() {
 					@Override
 					protected boolean givesUp(Operation.Heartbeat heartbeat, MembershipViewRecord record,
 							MembershipEntry entry) {
@@ -142,19 +142,19 @@ public final class RollCallMutant extends RollCallHistories {
 						return super.isVoid(record, nowMillis)
 								|| record.goodUntil() - nowMillis > Plan.LEASE.toMillis() - 20;
 					}
-				}), of("roll's end is early", new QuickNodeRules() {
+				}), of("view's end is early", new QuickNodeRules() {
 					@Override
 					protected long goodUntil(MembershipViewRecord record, long viewMillis, NodeState node) {
 						return super.goodUntil(record, viewMillis / 2, node);
 					}
 				}).on(Fault.CUT, Fault.PAUSE, Fault.CLOSE).caughtBy(182),
-				of("roll's end is not renewed", new QuickNodeRules() {
+				of("view's end is not renewed", new QuickNodeRules() {
 					@Override
 					protected long goodUntil(MembershipViewRecord record, long viewMillis, NodeState node) {
 						return (record.goodUntil() > 0) ? record.goodUntil()
 								: super.goodUntil(record, viewMillis, node);
 					}
-				}), of("lone roll lifts", new QuickNodeRules() {
+				}), of("lone view ends a quarantine", new QuickNodeRules() {
 					@Override
 					protected boolean isGood(MembershipView view, boolean isComplete) {
 						return isComplete;
@@ -164,7 +164,7 @@ public final class RollCallMutant extends RollCallHistories {
 					protected boolean isVoid(MembershipViewRecord record, long nowMillis) {
 						return super.isVoid(record, nowMillis) || record.view().members() == 1;
 					}
-				}), of("roll handed out in a quarantine", new QuickNodeRules() {
+				}), of("view handed out in a quarantine", new QuickNodeRules() {
 					@Override
 					protected boolean handsOut(boolean votes) {
 						return true;
@@ -173,13 +173,13 @@ public final class RollCallMutant extends RollCallHistories {
 	}
 
 	private static List<RollCallMutant> ofEarlyEnds() {
-		return List.of(of("lift before the short time", new QuickNodeRules() {
+		return List.of(of("early end before the short time", new QuickNodeRules() {
 			@Override
 			protected long earliestEarlyEndMillis() {
 				return 0;
 			}
 		}).on(Fault.DEAFNESS, Fault.FLUSH, Fault.CLOSE).caughtBy(117),
-				of("reports of different rolls", new QuickNodeRules() {
+				of("reports of different views", new QuickNodeRules() {
 					@Override
 					protected boolean isReportOf(MembershipView counted, MembershipView reported) {
 						return true;
@@ -196,12 +196,12 @@ public final class RollCallMutant extends RollCallHistories {
 					protected boolean isBack(MembershipViewRecord record) {
 						return record.takers() > 0 && record.takers() >= record.view().members() - 1;
 					}
-				}), of("lift adopts no roll", new QuickNodeRules() {
+				}), of("early end adopts no view", new QuickNodeRules() {
 					@Override
 					protected MembershipViewRecord adopted(MembershipViewRecord reported) {
 						return givenUp(reported);
 					}
-				}), ofNodes("lift that lowers the token floor", () -> new FlaggingEagerly(new QuickNodeRules()) {
+				}), ofNodes("early end that lowers the token floor", () -> new FlaggingEagerly(new QuickNodeRules()) {
 					@Override
 					protected Incarnation withEarlyEnd(Incarnation incarnation, NodeState node) {
 						return new Incarnation(incarnation.startedAt(), node.nowMicros(),
@@ -218,19 +218,19 @@ public final class RollCallMutant extends RollCallHistories {
 	}
 
 	private static List<RollCallMutant> ofMixedVersions() {
-		return List.of(ofNodes("roll of a node that is not sealed", () -> new FlaggingEagerly(new QuickNodeRules()) {
+		return List.of(ofNodes("view of a node that is not flagged", () -> new FlaggingEagerly(new QuickNodeRules()) {
 			@Override
 			protected boolean isComplete(ProtocolFlag protocolFlag, boolean hasStrangers) {
 				return true;
 			}
 		}).withOlder().on(Fault.FLUSH, Fault.CUT),
-				ofNodes("seal ignores an older session", () -> new FlaggingEagerly(new QuickNodeRules()) {
+				ofNodes("flag ignores an older session", () -> new FlaggingEagerly(new QuickNodeRules()) {
 					@Override
 					protected boolean isComplete(ProtocolFlag protocolFlag, boolean hasStrangers) {
 						return protocolFlag.isPresent();
 					}
 				}).withOlder().on(Fault.FLUSH, Fault.CUT).caughtBy(231),
-				ofNodes("good roll under the seal of 0.4", () -> new FlaggingEagerly(new QuickNodeRules()) {
+				ofNodes("good view under the flag of 0.4", () -> new FlaggingEagerly(new QuickNodeRules()) {
 					@Override
 					protected boolean isComplete(ProtocolFlag protocolFlag, boolean hasStrangers) {
 						return protocolFlag != ProtocolFlag.NONE && !hasStrangers;
@@ -241,7 +241,7 @@ public final class RollCallMutant extends RollCallHistories {
 						return UNFLAGGED_MILLIS;
 					}
 				}).beside(Version04.HOLDS_LOCKS).on(Fault.CLOSE, Fault.CUT),
-				ofNodes("seal of 0.4 is replaced at once", () -> new FlaggingEagerly(new QuickNodeRules()) {
+				ofNodes("flag of 0.4 is replaced at once", () -> new FlaggingEagerly(new QuickNodeRules()) {
 					@Override
 					protected boolean mayFlag(ProtocolFlag protocolFlag, boolean isDue, boolean hasOthers) {
 						return protocolFlag.isLegacy() || super.mayFlag(protocolFlag, isDue, hasOthers);

@@ -129,8 +129,8 @@
  * ended.
  * <p>
  * The transactions of readers do not wait for each other, with one rare exception. Two
- * instances may choose the same one of the 32 seats for readers. If one of them freezes
- * in a transaction, the transactions of the other wait for it.
+ * instances may choose the same one of the 32 reader slots. If one of them freezes in a
+ * transaction, the transactions of the other wait for it.
  * <p>
  * A reader's token does not order the readers. Its requests carry no
  * {@code Fencing-Token} header, and {@link FencedRedis} throws an exception. A writer

@@ -9,7 +9,7 @@ import io.quorumlock.spring.service.Plan.Step;
  * as an accepted price of the roll call.
  *
  * @param outage the price of a loss of data that no roll call can shorten: under a lone
- * instance, before all instances have taken a new roll, or beside an older version. Each
+ * instance, before all instances have taken a new view, or beside an older version. Each
  * such loss begins the quarantine again
  * @param newcomer the price of a start beside an older version, or after all of two or
  * more instances were killed or paused
@@ -23,10 +23,10 @@ record Allowance(Duration outage, Duration newcomer, Duration takeover, int leas
 
 	private static final Duration VIEW_TIME = Duration.ofSeconds(30);
 
-	/** Without announcements, a new roll reaches all instances within this time. */
+	/** Without announcements, a new view reaches all instances within this time. */
 	private static final long SETTLING_MILLIS = 10_000;
 
-	/** After a loss, the roll call and the taking of a new roll end within this time. */
+	/** After a loss, the roll call and the taking of a new view end within this time. */
 	private static final long ROLL_CALL_MILLIS = 4000;
 
 	/** A quarantine after a failover by Sentinel also waits for the demotion. */
@@ -95,7 +95,7 @@ record Allowance(Duration outage, Duration newcomer, Duration takeover, int leas
 		private long leftMillis;
 
 		/**
-		 * For how long after the store has come back the instances may have no good roll.
+		 * For how long after the store has come back the instances may have no good view.
 		 */
 		private long afterLossMillis;
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 /** Histories that several tests use. */
 final class FixedPlans {
 
-	/** The first steps of a history, after which three instances have taken a roll. */
+	/** The first steps of a history, after which three instances have taken a view. */
 	static final String THREE_INSTANCES = "START 0, START 1, START 2, MEASURE, WAIT 4000, ";
 
 	/** The long guard keeps the token floor ahead for as long as a slow machine needs. */

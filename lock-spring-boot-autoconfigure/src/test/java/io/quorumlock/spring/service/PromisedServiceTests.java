@@ -50,7 +50,7 @@ class PromisedServiceTests {
 	@ParameterizedTest
 	@CsvSource({ "REDIS, 0.4", "REDIS, 0.5", "POSTGRESQL, 0.4", "POSTGRESQL, 0.5" })
 	void rollingUpdateCausesNoQuarantine(StoreKind store, String release) throws InterruptedException {
-		// The even seats have the former version
+		// The even seats have the earlier version
 		Plan plan = Plan.of(store, "START 0, START 2, MEASURE, WAIT 3000, START 1, WAIT 2000, STOP 0, "
 				+ "START 3, WAIT 2000, STOP 2, WAIT 20000");
 		requireNoQuarantine(plan, Judge.requireSafe("update-" + store, plan, release + "+" + Run.PRESENT));

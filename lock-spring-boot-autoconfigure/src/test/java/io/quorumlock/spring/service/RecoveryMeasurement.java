@@ -55,7 +55,7 @@ class RecoveryMeasurement {
 				"START 0, MEASURE, START 1, START 2, MEASURE, WAIT 4000, CRASH" + WHOLE_GUARD);
 	}
 
-	/** Version 0.5 answers the same roll call, and has the same seal. */
+	/** Version 0.5 answers the same roll call, and has the same flag. */
 	@ParameterizedTest
 	@CsvSource({ "REDIS, 0.5", "POSTGRESQL, 0.5" })
 	void instanceWithTheSameRollCallRunsBeside(StoreKind store, String release) throws InterruptedException {

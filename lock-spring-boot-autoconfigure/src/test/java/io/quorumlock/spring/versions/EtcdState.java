@@ -11,9 +11,9 @@ import org.springframework.web.client.RestClient;
 
 /**
  * The {@link StoredState} of etcd, with a key and its value in each line, followed by the
- * seconds of its lease if it has one. The mark names its cluster and the revision that
+ * seconds of its lease if it has one. The marker names its cluster and the revision that
  * created it, so that a copy does not vote. A record has a placeholder there, which
- * stands for the key into which the mark is loaded.
+ * stands for the key into which the marker is loaded.
  */
 final class EtcdState {
 

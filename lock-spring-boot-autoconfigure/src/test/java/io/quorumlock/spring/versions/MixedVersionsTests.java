@@ -46,7 +46,7 @@ class MixedVersionsTests {
 
 	private static final Duration LENGTH = Duration.ofMinutes(Long.getLong("minutes", 0));
 
-	/** Longer than the two seconds before which no quarantine is lifted. */
+	/** Longer than the two seconds before which no quarantine ends early. */
 	private static final Duration TIME_FOR_AN_EARLY_END = Duration.ofSeconds(3);
 
 	private static final Map<String, VersionJvm> releases = new HashMap<>();
@@ -245,7 +245,7 @@ class MixedVersionsTests {
 				version.run("vault await-known");
 			}
 			long token = Long.parseLong(former.ask("vault acquire"));
-			Await.sparinglyUntil("both have the roll", () -> StoredState.view(store),
+			Await.sparinglyUntil("both have the view", () -> StoredState.view(store),
 					new StoredState.Roll(2, 2)::equals);
 			store.loseData();
 			Await.sparinglyUntil("the roll call has ended the quarantine", () -> present.ask("try"),
@@ -311,7 +311,7 @@ class MixedVersionsTests {
 	private static void assertQuarantineLasts(VersionJvm version) {
 		Await.sparinglyUntil("the quarantine is known", () -> version.ask("vault health").contains("roll"));
 		long begin = System.nanoTime();
-		Await.sparinglyUntil("a lift would have come", () -> {
+		Await.sparinglyUntil("an early end would have come", () -> {
 			assertThat(version.ask("vault health")).isNotEqualTo(Vault.VOTING);
 			return System.nanoTime() - begin > TIME_FOR_AN_EARLY_END.toNanos();
 		});
@@ -405,7 +405,7 @@ class MixedVersionsTests {
 
 	/**
 	 * Leaves the store as after an update, so that the rollback comes within a day. A new
-	 * store would be sealed, which {@code RecoveryMeasurement} covers.
+	 * store would be flagged, which {@code RecoveryMeasurement} covers.
 	 */
 	private void useReleasedEarlier() {
 		start(this.released);

@@ -9,9 +9,9 @@ import org.bson.BsonDocument;
 import org.bson.Document;
 
 /**
- * The {@link StoredState} of MongoDB, with one document in each line. The mark names the
- * UUID of its collection, so that a copy does not vote. A record has a placeholder there,
- * which stands for the collection into which the record is loaded.
+ * The {@link StoredState} of MongoDB, with one document in each line. The marker names
+ * the UUID of its collection, so that a copy does not vote. A record has a placeholder
+ * there, which stands for the collection into which the record is loaded.
  */
 final class MongoState {
 

@@ -14,7 +14,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 /**
- * The mark in a database names the server and the origin of its rows, so that a copy of
+ * The marker in a database names the server and the origin of its rows, so that a copy of
  * the data does not vote. A record holds SQL expressions in place of these values. They
  * name the server into which the record is loaded, which then counts as the server on
  * which the release ran.
@@ -37,7 +37,7 @@ final class RecordedMarker {
 
 	/**
 	 * Returns the expressions for a row, by column.
-	 * @param row a row, whose first column is empty if it belongs to the mark
+	 * @param row a row, whose first column is empty if it belongs to the marker
 	 */
 	static Map<String, String> expressions(Product product, String table, ResultSet row) throws SQLException {
 		Map<String, String> expressions = new HashMap<>();
@@ -59,7 +59,7 @@ final class RecordedMarker {
 		return expressions;
 	}
 
-	/** Keeps the seal, which is the bits in which the column differs from the writer. */
+	/** Keeps the flag, which is the bits in which the column differs from the writer. */
 	private static String writtenBy(ResultSet row) throws SQLException {
 		long flag = Long.parseLong(row.getString("written_by")) ^ Long.parseLong(row.getString(WRITER));
 		return "(pg_current_xact_id()::xid::text::int8 # " + flag + ")::text::xid";

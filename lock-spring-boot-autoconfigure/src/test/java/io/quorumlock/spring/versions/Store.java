@@ -58,7 +58,7 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 	}
 
 	/**
-	 * Provides an empty store of one server, which the first instance seals if the
+	 * Provides an empty store of one server, which the first instance flags if the
 	 * product has a roll call.
 	 */
 	static Store startFlaggable(Product product) {

@@ -40,7 +40,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 final class StoredState {
 
 	/**
-	 * How old a record appears when it is loaded. The roll of the killed instance has run
+	 * How old a record appears when it is loaded. The view of the killed instance has run
 	 * out by then, so the next instance need not wait for its confirmation.
 	 */
 	private static final Duration AGE = Duration.ofMinutes(1);
@@ -236,7 +236,7 @@ final class StoredState {
 		}
 	}
 
-	/** Returns the size of the roll, and how many of its members have taken it. */
+	/** Returns the size of the view, and how many of its members have taken it. */
 	static Roll view(Store store) {
 		if (store.product() == Product.REDIS) {
 			try (RedisClient client = RedisClient.create(store.url())) {

@@ -219,9 +219,9 @@ class StoredStateTests {
 		archive.answer(List.of("take", "SHARED", "letters"));
 	}
 
-	/** The entry of the release counts, and its seal leaves the roll call on. */
+	/** The entry of the release counts, and its flag leaves the roll call on. */
 	private static void assertReleaseIsOnTheSameView(Store store, ConfigurableApplicationContext context) {
-		Await.sparinglyUntil("the roll has both instances", () -> StoredState.view(store),
+		Await.sparinglyUntil("the view has both instances", () -> StoredState.view(store),
 				new StoredState.Roll(2, 1)::equals);
 		store.loseData();
 		Await.until("the roll call waits for the release", () -> health(context).detail(),
@@ -232,12 +232,12 @@ class StoredStateTests {
 	private static void assertEntryOfTheReleaseDelaysTheAdmission(Store store) throws SQLException {
 		List<String> arguments = store.arguments("--lock.namespace=other", "--lock.jdbc.initialize-schema=never");
 		try (ConfigurableApplicationContext context = CounterApplication.start(arguments.toArray(String[]::new))) {
-			Await.until("the instance is a newcomer", () -> health(context).detail().contains("new on the roll"));
+			Await.until("the instance is a newcomer", () -> health(context).detail().contains("new in the roll call"));
 		}
 		StoredState.removeLegacyEntries(store);
 	}
 
-	/** The seal of the release is recognized, and keeps the present roll call off. */
+	/** The flag of the release is recognized, and keeps the present roll call off. */
 	private static void assertReleaseKeepsTheRollCallOff(Store store, ConfigurableApplicationContext context) {
 		store.loseData();
 		Await.until("there is no roll call",

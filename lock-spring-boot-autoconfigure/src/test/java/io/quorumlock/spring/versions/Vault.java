@@ -38,7 +38,7 @@ class Vault {
 			case "await-known" -> {
 				// A newcomer takes no role until it has been admitted
 				Leadership own = this.election.campaign("known-" + this.election.instanceId());
-				Await.until("the instance is on the roll", own::isLeader);
+				Await.until("the instance is in the roll call", own::isLeader);
 			}
 			case "acquire" -> {
 				this.lease = this.locks.acquire(LOCK);

@@ -20,7 +20,7 @@ final class ParentProcessMonitor {
 	}
 
 	static void start(Consumer<String> commands) {
-		daemon("parent-watch", () -> {
+		daemon("parent-monitor", () -> {
 			readToEnd(System.in, commands);
 			daemon("end-by-force", ParentProcessMonitor::haltLater);
 			System.exit(0);

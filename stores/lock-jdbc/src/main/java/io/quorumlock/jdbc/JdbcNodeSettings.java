@@ -14,7 +14,8 @@ import io.quorumlock.time.DefaultTimes;
  * @param maxClockSkew how far a proposed token may lie ahead of the database's clock
  * @param fenceRetention how long the highest token of a released name is kept; at least
  * twice the clock skew
- * @param silence how long the database may take to answer before the connection is closed
+ * @param silence the answer timeout, which is how long the database may take to answer
+ * before the connection is closed
  * @param rollCall whether the instance takes part in the roll call, which ends a
  * quarantine early. Only direct connections to PostgreSQL can take part
  */
@@ -46,7 +47,8 @@ public record JdbcNodeSettings(String tablePrefix, boolean createTables, Duratio
 	 * @param createTables whether to create the tables if they are missing
 	 * @param maxClockSkew how far a proposed token may lie ahead of the database's clock
 	 * @param fenceRetention how long the highest token of a released name is kept
-	 * @param silence how long the database may take to answer
+	 * @param silence the answer timeout, which is how long the database may take to
+	 * answer
 	 */
 	public JdbcNodeSettings(String tablePrefix, boolean createTables, Duration maxClockSkew, Duration fenceRetention,
 			Duration silence) {
@@ -87,9 +89,10 @@ public record JdbcNodeSettings(String tablePrefix, boolean createTables, Duratio
 	}
 
 	/**
-	 * Returns the same settings with another limit for silence.
-	 * @param silence how long the database may take to answer before the connection is
-	 * closed. It should not be shorter than the store timeout
+	 * Returns the same settings with another answer timeout.
+	 * @param silence the answer timeout, which is how long the database may take to
+	 * answer before the connection is closed. It should not be shorter than the store
+	 * timeout
 	 * @return the settings
 	 */
 	public JdbcNodeSettings withSilence(Duration silence) {

@@ -28,9 +28,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Races between the statements of beats that are too rare in whole histories. Each test
- * sets the scene, and runs the statements in many orders. No order may do harm, but some
- * order must do so if a rule is broken.
+ * Races between the statements of heartbeats that are too rare in whole histories. Each
+ * test sets the scene, and runs the statements in many orders. No order may do harm, but
+ * some order must do so if a rule is broken.
  */
 class DatabaseMembershipRaceTests {
 
@@ -146,7 +146,7 @@ class DatabaseMembershipRaceTests {
 			return rollCallStatus.view();
 		}
 
-		/** Returns the roll, once the quarantine is old enough for a lift. */
+		/** Returns the view, once the quarantine is old enough for an early end. */
 		MembershipView quarantineAfterAViewOfAnnAndBob() {
 			MembershipView view = viewOfAnnAndBob();
 			pass(Duration.ofSeconds(1));
@@ -164,7 +164,7 @@ class DatabaseMembershipRaceTests {
 			return this.database.view();
 		}
 
-		/** Runs a beat to its end. */
+		/** Runs a heartbeat to its end. */
 		Answer.RollCallStatus heartbeat(String id, Report report) {
 			AtomicReference<Answer> answer = new AtomicReference<>();
 			enter(id, report, answer::set);
@@ -172,7 +172,7 @@ class DatabaseMembershipRaceTests {
 			return (Answer.RollCallStatus) answer.get();
 		}
 
-		/** Lets a beat take part in the next {@link #run()}. */
+		/** Lets a heartbeat take part in the next {@link #run()}. */
 		void enter(String id, Report report) {
 			enter(id, report, (answer) -> assertThat(answer).isInstanceOf(Answer.RollCallStatus.class));
 		}
@@ -195,7 +195,7 @@ class DatabaseMembershipRaceTests {
 			}
 		}
 
-		/** Runs one step, often of the same beat as before. */
+		/** Runs one step, often of the same heartbeat as before. */
 		void step() {
 			int last = this.due.size() - 1;
 			this.due.remove(this.random.nextBoolean() ? last : this.random.nextInt(last + 1)).run();

@@ -25,10 +25,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  * which a fifth run here, and {@code -Dseed} the first one.
  * <p>
  * The statements of version 0.4 are left out, because this module no longer has them.
- * That version seals and lifts in a single step here, and takes locks like an instance
- * whose roll call is switched off. For the same reason, all older versions lengthen the
- * quarantine here by the time that they took to break a seal. The real ones do not, and
- * the page on the guarantees names that condition.
+ * That version sets its flag and ends a quarantine in a single step here, and takes locks
+ * like an instance whose roll call is switched off. For the same reason, all older
+ * versions lengthen the quarantine here by the time that they took to break a flag. The
+ * real ones do not, and the page on the guarantees names that condition.
  */
 @OpenEnded
 class DatabaseRollCallSimulationTests {
@@ -45,7 +45,7 @@ class DatabaseRollCallSimulationTests {
 			.isEmpty();
 		// Fewer histories are run only to repeat a failure
 		if (HISTORIES >= SAMPLE) {
-			assertThat(simulation.earlyEnds()).as("lifts").isPositive();
+			assertThat(simulation.earlyEnds()).as("early ends").isPositive();
 		}
 	}
 
@@ -78,8 +78,8 @@ class DatabaseRollCallSimulationTests {
 		/**
 		 * Adds two kinds of histories whose events are otherwise rare. In one, instances
 		 * only come, go and are delayed, so that two newcomers meet between the
-		 * statements of their first beats. In the other, instances with different guards
-		 * replace each other, so that the guard falls.
+		 * statements of their first heartbeats. In the other, instances with different
+		 * guards replace each other, so that the guard falls.
 		 */
 		@Override
 		public Plan plan(long seed) {
@@ -95,7 +95,7 @@ class DatabaseRollCallSimulationTests {
 
 		/**
 		 * A batch is replayed for each statement, so the rules must keep no state. The
-		 * race between a seal and an older session needs no imitation here.
+		 * race between a flag and an older session needs no imitation here.
 		 */
 		@Override
 		protected StatusRules statusRules() {

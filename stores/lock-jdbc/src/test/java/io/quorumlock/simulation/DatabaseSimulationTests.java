@@ -122,7 +122,7 @@ class DatabaseSimulationTests {
 		/** All changes of a batch count as stored, although some rows were refused. */
 		BATCH_TAKEN_FOR_STORED(0),
 
-		/** The mark lies in one table, and others are emptied without it. */
+		/** The marker lies in one table, and others are emptied without it. */
 		MARKER_IN_ONE_TABLE(2),
 
 		/** The quarantine counts from the start of a server that has taken over. */

@@ -21,7 +21,7 @@ import io.quorumlock.node.SessionRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated PostgreSQL, which saves texts without reading them first, and keeps a copy
+ * A simulated PostgreSQL, which saves values without reading them first, and keeps a copy
  * of them when it loses its locks.
  */
 final class LoggedDatabase extends SimulatedDatabase {
@@ -147,7 +147,7 @@ final class LoggedDatabase extends SimulatedDatabase {
 		/** A read looks only at the unlogged row. */
 		COPY_NOT_READ,
 
-		/** The copy replaces a newer text of version 0.4. */
+		/** The copy replaces a newer value of version 0.4. */
 		COPY_ALWAYS_WINS,
 
 		/** The first save after a crash overwrites the copy with its own keys. */
@@ -159,13 +159,13 @@ final class LoggedDatabase extends SimulatedDatabase {
 		/** A former holder may save. */
 		OWNER_NOT_COMPARED,
 
-		/** A late save replaces a newer text of the same holder. */
+		/** A late save replaces a newer value of the same holder. */
 		REVISION_NOT_COMPARED,
 
 		/** A change that was decided before a save is still stored after it. */
 		VERSION_NOT_RAISED,
 
-		/** After a crash, a holder may get a lower token than that of a text. */
+		/** After a crash, a holder may get a lower token than that of a value. */
 		TOKENS_NOT_RAISED
 
 	}

@@ -102,13 +102,13 @@ final class MutantSteps extends StatusSteps {
 	/** The rules that can be broken. */
 	enum Mutant {
 
-		/** A roll is replaced although an instance has entered since the count. */
+		/** A view is replaced although an instance has entered since the count. */
 		TURNOVER_IGNORED,
 
-		/** A write that keeps the roll goes through although the state has changed. */
+		/** A write that keeps the view goes through although the state has changed. */
 		STATE_IGNORED,
 
-		/** A write that keeps the roll overwrites what other members have added. */
+		/** A write that keeps the view overwrites what other members have added. */
 		TAKERS_OVERWRITTEN,
 
 		/** A write goes through although its entry has changed or is gone. */
@@ -120,7 +120,7 @@ final class MutantSteps extends StatusSteps {
 		/** An entry dates from the read, when it was not yet visible to version 0.4. */
 		ENTRY_DATED_BY_THE_READ,
 
-		/** The quarantine is lifted before the last report is stored. */
+		/** The quarantine is ended before the last report is stored. */
 		ENDED_EARLY_BEFORE_THE_VIEW_IS_STORED,
 
 		/** The time that survives crashes falls in a statement of its own. */

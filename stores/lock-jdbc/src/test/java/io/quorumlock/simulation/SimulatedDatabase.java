@@ -48,7 +48,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 
 	private long addedRows;
 
-	/** The part of the row of the roll that the rules do not know. */
+	/** The part of the row of the view that the rules do not know. */
 	long turnover;
 
 	/** The runs of all servers that have been in the place of the present one. */
@@ -186,8 +186,8 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	/**
-	 * Whether the row of the node is genuine, whose mark statements compare: a table that
-	 * is emptied between two of them lacks the rows that they change.
+	 * Whether the row of the node is genuine, whose marker statements compare: a table
+	 * that is emptied between two of them lacks the rows that they change.
 	 */
 	final boolean isPresent() {
 		return this.incarnation != null && this.rules.forgotten(this.marker, genuineMarker(nowMicros())) == null

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The statements about a {@link SimulatedDatabase} as a whole, each in a step of its own.
- * An older version neither reads nor writes notes.
+ * An older version neither reads nor writes metadata.
  */
 class StatusSteps implements StatusTables {
 
@@ -59,7 +59,7 @@ class StatusSteps implements StatusTables {
 		return this.steps.step(() -> readView(heartbeat.id()));
 	}
 
-	/** Prolongs the roll and the entry. Prolonging the notes is left to the rules. */
+	/** Prolongs the view and the entry. Prolonging the metadata is left to the rules. */
 	private boolean prolong(Operation.Heartbeat heartbeat) throws SQLException {
 		this.database.requireWritable();
 		SimulatedMembership stored = this.database.view;
@@ -219,7 +219,7 @@ class StatusSteps implements StatusTables {
 			}
 		}
 		else if (change.next().longestLeaseMillis() != change.former().longestLeaseMillis()) {
-			// The notes name the longest lease time, and no longer count
+			// The metadata names the longest lease time, and no longer counts
 			this.database.view.metadata = null;
 		}
 		this.database.change(change.next());

@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * One history of holders that save texts on a single {@link LoggedDatabase}, which
+ * One history of holders that save values on a single {@link LoggedDatabase}, which
  * crashes often. Their statements run in any order, their clocks differ, and some are of
- * version 0.4. Each text is the number of its save, so the check does not depend on
+ * version 0.4. Each value is the number of its save, so the check does not depend on
  * tokens.
  */
 final class ValueHistory {
@@ -49,7 +49,7 @@ final class ValueHistory {
 		this.database = new LoggedDatabase(new SimulatedClock(this.world, 1, 0), mutant);
 	}
 
-	/** Throws a {@link Violation} if a text is lost, or if a former holder saves one. */
+	/** Throws a {@link Violation} if a value is lost, or if a former holder saves one. */
 	void run() {
 		handOver(false);
 		for (int i = 0; i < 100; i++) {
@@ -108,7 +108,7 @@ final class ValueHistory {
 			this.database.run(batch, this.connection, this.statements::add, (answers) -> {
 				if (answers.get(0) instanceof Answer.Ok) {
 					if (!holds) {
-						throw new Violation("I12", "A former holder has saved text " + number);
+						throw new Violation("I12", "A former holder has saved value " + number);
 					}
 					this.confirmed.merge(key, number, Math::max);
 					this.durable.merge(key, holder.isLegacyVersion() ? 0 : number, Math::max);
@@ -120,7 +120,8 @@ final class ValueHistory {
 	private void check(String key) {
 		SavedValue found = ((Answer.Saved) ask(new Operation.QueryValue(NAME, key))).value();
 		if (Integer.parseInt("0" + found.value()) < this.confirmed.getOrDefault(key, 0)) {
-			throw new Violation("I12", "Text " + this.confirmed.get(key) + " was confirmed, but a read finds " + found);
+			throw new Violation("I12",
+					"Value " + this.confirmed.get(key) + " was confirmed, but a read finds " + found);
 		}
 	}
 

@@ -81,7 +81,7 @@ enum RecordMutant {
 		}
 	}),
 
-	/** The mark that was read before a write also vouches for that write. */
+	/** The marker that was read before a write also vouches for that write. */
 	MARKER_NOT_CONFIRMED(31, (store) -> new ForwardingStore(store) {
 		private Reading last;
 
@@ -115,7 +115,7 @@ enum RecordMutant {
 		}
 	}),
 
-	/** A restored copy of the mark counts as the original. */
+	/** A restored copy of the marker counts as the original. */
 	ORIGIN_NOT_COMPARED(5, (store) -> new ForwardingStore(store) {
 		@Override
 		public Reading read(List<String> keys) {
@@ -129,11 +129,11 @@ enum RecordMutant {
 		}
 	}),
 
-	/** A write confirms any mark, or none, in a store that has kept its origin. */
+	/** A write confirms any marker, or none, in a store that has kept its origin. */
 	CONFIRMED_WITHOUT_THE_VERSION(12,
 			(store) -> confirming(store, (expected, found) -> expected.origin().equals(found.origin()))),
 
-	/** A write confirms a restored copy of the mark. */
+	/** A write confirms a restored copy of the marker. */
 	CONFIRMED_WITHOUT_THE_ORIGIN(301,
 			(store) -> confirming(store,
 					(expected, found) -> !found.records().isEmpty()

@@ -92,7 +92,7 @@ class RecordSimulationTests {
 			faults.addAll(usual.faults());
 			faults.removeAll(LEFT_OUT);
 			if (faults.contains(Fault.TAIL_LOST) || faults.contains(Fault.OLDER_DATA)) {
-				// A restored mark does not know the lease times of later instances
+				// A restored marker does not know the lease times of later instances
 				faults.remove(Fault.SHORT_GUARDS);
 			}
 			return this.focus.apply(new Plan(seed, (seed % 9 == 8) ? 2 : 1, usual.clients(), usual.names(),

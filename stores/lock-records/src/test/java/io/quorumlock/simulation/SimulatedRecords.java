@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedRecords extends SimulatedNode {
 
-	/** A restore takes longer than a reading of the mark vouches for writes. */
+	/** A restore takes longer than a reading of the marker vouches for writes. */
 	private static final long RESTORE_NANOS = 60_000_000;
 
 	private final MemoryRecords records = new MemoryRecords();
@@ -61,9 +61,9 @@ final class SimulatedRecords extends SimulatedNode {
 
 	/**
 	 * Creates an empty store.
-	 * @param isLikeMongoDb whether the store has an exact clock, and can confirm the mark
-	 * in a write. If not, it is like etcd: it has a rough clock, keeps lifetimes, and can
-	 * read in the same request as it writes
+	 * @param isLikeMongoDb whether the store has an exact clock, and can confirm the
+	 * marker in a write. If not, it is like etcd: it has a rough clock, keeps lifetimes,
+	 * and can read in the same request as it writes
 	 * @param mutation changes the store as one instance sees it
 	 */
 	SimulatedRecords(SimulatedClock clock, boolean isLikeMongoDb, UnaryOperator<RecordStore> mutation) {

@@ -25,7 +25,7 @@ class RollCallTests {
 
 	private static final LeaseRequest FREE = LeaseRequest.of("free");
 
-	/** Longer than the two seconds before which no quarantine is lifted. */
+	/** Longer than the two seconds before which no quarantine ends early. */
 	private static final Duration TIME_FOR_AN_EARLY_END = Duration.ofSeconds(3);
 
 	@Test
@@ -63,7 +63,7 @@ class RollCallTests {
 				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", "" + primary.port());
 				FaultProxy address = FaultProxy.start(primary.port());
 				Instance other = join("other", address.redisUri())) {
-			Await.until("the replica has the roll", () -> hasView(replica));
+			Await.until("the replica has the view", () -> hasView(replica));
 			replica.execute("REPLICAOF NO ONE");
 			try (Instance holder = join("holder", address.redisUri())) {
 				awaitViewOfBoth(primary, holder, other);
@@ -110,7 +110,7 @@ class RollCallTests {
 				Instance idle = Instance.start(InstanceSettings.of("idle", List.of(server.uri())),
 						PatientNodes.settings().withRollCall(false));
 				Instance other = join("other", server.uri())) {
-			assertThat(idle.isGranted(FREE)).as("a lock on the node that must not have been sealed").isTrue();
+			assertThat(idle.isGranted(FREE)).as("a lock on the node that must not have been flagged").isTrue();
 			server.flushAll();
 			requireQuarantineLasts(other, "an instance without it");
 		}
@@ -137,19 +137,19 @@ class RollCallTests {
 	}
 
 	/**
-	 * Waits until both instances have taken the same roll. The second instance is known a
+	 * Waits until both instances have taken the same view. The second instance is known a
 	 * moment earlier, and no roll call could end a quarantine that began in that moment.
 	 */
 	private static void awaitViewOfBoth(RedisServer server, Instance one, Instance other) {
 		String hasTwoTakers = "return string.find(redis.call('HGET', KEYS[1], 'call'), ' 2 c 2 ') and 1 or 0";
-		Await.until("both instances have taken the roll",
+		Await.until("both instances have taken the view",
 				() -> server.execute("EVAL \"" + hasTwoTakers + "\" 1 lock:{0}:v1").equals(":1"));
 		one.awaitAllAnswers();
 		other.awaitAllAnswers();
 	}
 
 	private static void awaitEarlyEnd(Instance other, Lease lease) {
-		Await.sparinglyUntil("the quarantine is lifted", () -> {
+		Await.sparinglyUntil("the quarantine has ended early", () -> {
 			assertThat(other.isGranted(JOB)).as("a second holder").isFalse();
 			return other.isGranted(FREE);
 		});

@@ -75,7 +75,7 @@ class UnwritableNodeTests {
 
 	@Test
 	void serverThatHasBecomeAReplicaIsNamedAsOne() {
-		// Otherwise a beat could meet the replica first, and end the connection
+		// Otherwise a heartbeat could meet the replica first, and end the connection
 		this.instance.close();
 		this.instance = Instance.start(InstanceSettings.of("one", this.quorum.uris()),
 				PatientNodes.settings().withRollCall(false));

@@ -44,7 +44,7 @@ final class Regions {
 			.filter((line) -> !MARK.matcher(line).matches())
 			.collect(Collectors.joining("\n"))
 			.stripIndent()
-			// Around a mark that was taken out
+			// Around a tag that was taken out
 			.replaceAll("\n{3,}", "\n\n")
 			.strip();
 	}

@@ -70,11 +70,12 @@ public final class RedisServer implements AutoCloseable {
 
 	/**
 	 * Lets the server vote at once, like one that no older version has ever used. The
-	 * first instance seals it, so a roll call can end its quarantines.
+	 * first instance sets its protocol flag, so a roll call can end its quarantines.
 	 */
 	public void letVoteWithRollCall() {
 		execute("HSET lock:{0}:v1 notes \"0 0 0 0 0\"");
-		// The notes count only if the lease time has a leading zero
+		// The field "notes" is the node metadata, which counts only if the lease time has
+		// a leading zero
 		Await.until("redis-server on port " + this.port + " votes", () -> voted("00"));
 	}
 

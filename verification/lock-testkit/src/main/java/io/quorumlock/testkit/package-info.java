@@ -1,6 +1,6 @@
 /**
- * Real servers, faulty networks and patience, for the tests of all modules. Begin with
- * {@link TestTimeouts}.
+ * Real servers, faulty networks and long timeouts, for the tests of all modules. Begin
+ * with {@link TestTimeouts}.
  */
 @NullMarked
 package io.quorumlock.testkit;

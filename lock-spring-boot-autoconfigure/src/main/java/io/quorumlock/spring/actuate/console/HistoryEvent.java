@@ -34,16 +34,16 @@ record HistoryEvent(Kind kind, String instance, Instant at, Duration duration, S
 	}
 
 	/**
-	 * Creates the note for a leader's term. The number of a term is the time in
+	 * Creates the event for a leader's term. The number of a term is the time in
 	 * microseconds at which the leader asked for it, so all instances create the same
-	 * note.
+	 * event.
 	 */
 	static HistoryEvent term(String role, String leader, long term) {
 		return new HistoryEvent(Kind.LED, leader, Instant.ofEpochMilli(term / 1000), Duration.ZERO, role,
 				Long.toString(term));
 	}
 
-	/** Returns a key that is equal for notes that describe the same event. */
+	/** Returns a key that is equal for the copies of one event. */
 	String key() {
 		return switch (this.kind) {
 			case WAITED -> this.kind + this.instance + SEPARATOR + this.subject;
@@ -86,7 +86,7 @@ record HistoryEvent(Kind kind, String instance, Instant at, Duration duration, S
 	}
 
 	/**
-	 * The kinds of notes. The most important kind comes first, because an answer to
+	 * The kinds of events. The most important kind comes first, because an answer to
 	 * another instance may be cut off.
 	 */
 	enum Kind {
@@ -106,13 +106,13 @@ record HistoryEvent(Kind kind, String instance, Instant at, Duration duration, S
 		/** A caller has held a lock. */
 		HELD(Duration.ofSeconds(30), 500, Comparator.comparing(HistoryEvent::at));
 
-		/** How long a note of this kind is remembered. */
+		/** How long an event of this kind is remembered. */
 		final Duration memory;
 
-		/** How many notes of this kind are remembered at most. */
+		/** How many events of this kind are remembered at most. */
 		final int most;
 
-		/** Orders notes of this kind, the least important first. */
+		/** Orders events of this kind, the least important first. */
 		@SuppressWarnings("ImmutableEnumChecker")
 		final Comparator<HistoryEvent> order;
 

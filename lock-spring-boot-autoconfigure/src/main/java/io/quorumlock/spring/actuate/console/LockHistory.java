@@ -21,7 +21,7 @@ import org.springframework.context.event.EventListener;
 
 /**
  * Remembers recent waits, holds, lost leases and leaders for the console. When one
- * instance asks, the other instances send it their own notes through the store. A
+ * instance asks, the other instances send it their own events through the store. A
  * database other than PostgreSQL cannot relay messages, so each instance then knows only
  * its own history. Thread-safe.
  */
@@ -142,7 +142,7 @@ public final class LockHistory {
 		return this.events.computeIfAbsent(kind, (key) -> new ConcurrentHashMap<>());
 	}
 
-	/** Asks the other instances for their notes. The answers arrive asynchronously. */
+	/** Asks the other instances for their events. The answers arrive asynchronously. */
 	void ask() {
 		if (this.askedAt.isBefore(now().minus(PAUSE))) {
 			this.askedAt = now();
@@ -188,7 +188,7 @@ public final class LockHistory {
 	}
 
 	/**
-	 * Returns the notes of a kind that are still recent. Waits are sorted longest first,
+	 * Returns the events of a kind that are still recent. Waits are sorted longest first,
 	 * and all other kinds latest first.
 	 */
 	List<HistoryEvent> latest(HistoryEvent.Kind kind) {

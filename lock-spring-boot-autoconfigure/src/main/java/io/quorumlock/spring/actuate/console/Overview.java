@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The data that the console page shows about all instances. Waits are sorted longest
- * first, and the other notes latest first.
+ * first, and the other events latest first.
  *
  * @param release the endpoint that releases locks by force, or {@code null} if that is
  * not allowed

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Turns a {@code byte[]} or {@code char[]} into keys. Such an array is a single key.
  * <p>
  * Versions up to 0.3 lock each element of the array as a key of its own. These are the
- * <em>former keys</em>, and an old instance needs all of them at once. A call that holds
- * any one former key in addition to its own key therefore excludes old instances for the
+ * <em>legacy keys</em>, and an old instance needs all of them at once. A call that holds
+ * any one legacy key in addition to its own key therefore excludes old instances for the
  * same array. This works whenever an old instance starts, and without knowing whether one
  * exists.
  */
@@ -33,7 +33,7 @@ final class ArrayKeys {
 	}
 
 	/**
-	 * Returns the former keys from which a call may choose, in the order in which it
+	 * Returns the legacy keys from which a call may choose, in the order in which it
 	 * tries them. The list is empty if versions up to 0.3 refuse the array, because they
 	 * can never hold its lock.
 	 * @param key the key of the whole array
@@ -48,13 +48,13 @@ final class ArrayKeys {
 		}
 		List<String> all = elements.stream().map(Object::toString).sorted().toList();
 		// A checkpoint is saved under the first key of a lease, in sorted order. Prefer
-		// former keys that sort after the array's key, so that the first key does not
+		// legacy keys that sort after the array's key, so that the first key does not
 		// depend on the choice
 		List<String> choice = new ArrayList<>(all.stream().filter((legacy) -> legacy.compareTo(key) > 0).toList());
 		if (choice.isEmpty()) {
 			return all.subList(0, 1);
 		}
-		// Different arrays start with different former keys, so that the first attempt
+		// Different arrays start with different legacy keys, so that the first attempt
 		// usually succeeds
 		Collections.rotate(choice, key.hashCode());
 		return choice;

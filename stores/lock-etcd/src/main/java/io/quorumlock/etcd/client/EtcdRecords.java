@@ -171,12 +171,15 @@ public final class EtcdRecords implements RecordStore {
 		return new Written(versions, thenRead.isEmpty() ? null : reading(answer, responses));
 	}
 
-	/** Collects the ranges among the responses. The last one is that of the mark. */
+	/**
+	 * Collects the ranges among the responses. The last one is that of the incarnation
+	 * marker.
+	 */
 	private Reading reading(EtcdResponse answer, List<Json> responses) {
 		Map<String, Stored> records = new HashMap<>();
 		responses.forEach((each) -> collect(each.get("response_range"), records));
 		List<Json> marker = responses.get(responses.size() - 1).get("response_range").get("kvs").items();
-		// A copy of the mark, in this cluster or in another, has another origin
+		// A copy of the marker, in this cluster or in another, has another origin
 		String origin = answer.cluster() + "/" + (marker.isEmpty() ? 0 : marker.get(0).get("create_revision").number());
 		return new Reading(records, this.revisions.reportFall() ? "" : origin, answer.clock());
 	}

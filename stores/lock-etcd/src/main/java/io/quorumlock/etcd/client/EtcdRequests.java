@@ -136,7 +136,10 @@ public final class EtcdRequests {
 		return "{\"key\":" + key(MESSAGES) + ",\"keys_only\":true}";
 	}
 
-	/** Returns a request to watch the messages and the mark. No key lies between them. */
+	/**
+	 * Returns a request to watch the messages and the incarnation marker. No key lies
+	 * between them.
+	 */
 	String watch(long fromRevision) {
 		return "{\"create_request\":{\"key\":" + key(MESSAGES) + ",\"range_end\":" + key(RecordStore.MARKER + "\0")
 				+ ",\"start_revision\":\"" + fromRevision + "\"}}";

@@ -9,7 +9,7 @@ import io.quorumlock.records.node.RecordStore.Clock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A successful answer of etcd.
+ * A successful response of etcd.
  *
  * @param cluster the ID of the cluster
  * @param revision the revision of the store, which counts all changes

@@ -14,7 +14,8 @@ import io.quorumlock.records.node.RecordStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One watch of the messages and the mark, on one member.
+ * The stream of one etcd watch on one member, which covers the messages and the
+ * incarnation marker.
  * <p>
  * A watch on a frozen member, or on a connection that a firewall has dropped, looks like
  * a watch without messages. After each quiet period, this class therefore asks the member
@@ -60,7 +61,7 @@ final class EtcdWatchStream {
 	}
 
 	/**
-	 * Passes on the messages until the watch ends or the mark is deleted.
+	 * Passes on the messages until the watch ends or the marker is deleted.
 	 * @throws RecordStoreException if the watch is refused, cancelled, broken or silent
 	 */
 	void run(Runnable started, Consumer<String> listener) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Guesses how far a range must reach to fill a page. etcd counts all keys of a range,
+ * Estimates how far a range must reach to fill a page. etcd counts all keys of a range,
  * however few it returns, and the writes of all clients wait meanwhile. A page of a large
  * store is therefore first asked for among the keys that begin like those of the page
  * before. A wrong guess only costs a request. Not thread-safe.

@@ -13,7 +13,7 @@ final class RevisionCheck {
 	/**
 	 * Records the revision of an answer.
 	 * @param changed whether the request has changed a key, which raises the revision
-	 * @param wroteMarker whether the request has written the mark
+	 * @param wroteMarker whether the request has written the incarnation marker
 	 */
 	void record(long revision, boolean changed, boolean wroteMarker) {
 		if ((changed ? revision - 1 : revision) < this.latest) {
@@ -27,7 +27,7 @@ final class RevisionCheck {
 
 	/**
 	 * Returns whether the revision has fallen. The answer stays the same until the caller
-	 * has written the mark after learning of it.
+	 * has written the marker after learning of it.
 	 */
 	boolean reportFall() {
 		if (this.state == State.FELL) {

@@ -40,7 +40,7 @@ class EtcdForgettingTests {
 		assertThat(holder.tryAcquire(JOB)).isPresent();
 		server.delete(this.clients.prefix());
 		EtcdRecords observer = this.clients.open(this.clients.settings(server.uri()));
-		Await.until("the mark is back", () -> !observer.read(Clients.ONLY_MARKER).records().isEmpty());
+		Await.until("the marker is back", () -> !observer.read(Clients.ONLY_MARKER).records().isEmpty());
 		assertQuarantine(connect(server, "rival"), QuarantineCause.EMPTIED);
 	}
 

@@ -29,7 +29,7 @@ class EtcdWatchStreamTests {
 	@Test
 	void missingRightIsReported() {
 		EtcdServer server = this.clients.closeLater(EtcdServer.start("--bcrypt-cost=4"));
-		// The user may read the latest message, but may not watch the mark
+		// The user may read the latest message, but may not watch the marker
 		server.addUser("shop", "p1anted", "READ", this.clients.prefix() + "~" + EtcdRequests.MESSAGES);
 		server.enableAuthentication();
 		EtcdRecords store = this.clients

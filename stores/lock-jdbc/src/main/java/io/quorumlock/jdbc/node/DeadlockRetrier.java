@@ -7,7 +7,7 @@ import io.quorumlock.jdbc.store.LockedRows;
 import io.quorumlock.time.Ticker;
 
 /**
- * Runs statements that are not lock operations, and repeats them after a deadlock. The
+ * Runs statements that are not lock operations, and retries them after a deadlock. The
  * server ends each wait for a lock quickly, so that no statement stays behind there when
  * the connection is given up. Whoever can afford to wait longer repeats the statement.
  */
@@ -41,7 +41,9 @@ final class DeadlockRetrier {
 		}
 	}
 
-	/** Also repeats the statements after a timeout, as long as the patience lasts. */
+	/**
+	 * Also repeats the statements after a timeout, until the retrier's own time is over.
+	 */
 	<T> T patiently(Statements<T> statements) throws SQLException {
 		long giveUpAt = this.ticker.nanos() + this.timeoutNanos;
 		for (int timeouts = 1;; timeouts++) {

@@ -28,7 +28,7 @@ final class InstanceRegistry {
 	private static final long ROW_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	/**
-	 * The pause between two looks at a locked table of MySQL or MariaDB. Each look is a
+	 * The pause between two checks of a locked table of MySQL or MariaDB. Each check is a
 	 * statement that fails, which the driver may log.
 	 */
 	private static final long TABLE_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);

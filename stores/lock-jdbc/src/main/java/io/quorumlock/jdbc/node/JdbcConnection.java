@@ -216,7 +216,9 @@ final class JdbcConnection implements WorkerConnection {
 		return lockedTables();
 	}
 
-	/** Refuses the requests for texts that would have to wait for the logged copy. */
+	/**
+	 * Refuses the requests for saved values that would have to wait for the logged copy.
+	 */
 	void refuseBlockedValues(List<PendingOperation> requests, boolean hasTimedOut) throws SQLException {
 		if (this.tables instanceof PostgresLeaseTables postgres) {
 			postgres.lockedValues().refuseBlocked(requests, hasTimedOut);
@@ -286,9 +288,9 @@ final class JdbcConnection implements WorkerConnection {
 	}
 
 	/**
-	 * Returns whether the connection can be used for requests. If they are only beats,
-	 * they serve as the test themselves, so that an idle instance needs one round trip. A
-	 * beat may be repeated on the next connection.
+	 * Returns whether the connection can be used for requests. If they are only
+	 * heartbeats, they serve as the test themselves, so that an idle instance needs one
+	 * round trip. A heartbeat may be repeated on the next connection.
 	 */
 	@Override
 	public boolean isAlive(List<PendingOperation> requests) throws SQLException {

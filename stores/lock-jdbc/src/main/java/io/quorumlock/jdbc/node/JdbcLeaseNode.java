@@ -174,7 +174,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
 	/**
 	 * Tests the connection because the one for messages was lost. An idle instance would
-	 * otherwise notice a restart only with its next beat, and hold up the roll call.
+	 * otherwise notice a restart only with its next heartbeat, and hold up the roll call.
 	 */
 	private void testConnection() {
 		execute(() -> {

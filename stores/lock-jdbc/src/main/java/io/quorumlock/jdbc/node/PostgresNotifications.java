@@ -172,8 +172,8 @@ final class PostgresNotifications {
 	}
 
 	/**
-	 * Makes the engine beat, because it may have missed news of the roll call while
-	 * nobody was listening.
+	 * Makes the engine send a heartbeat, because it may have missed news of the roll call
+	 * while nobody was listening.
 	 */
 	private void catchUp() {
 		this.loop.succeeded();

@@ -96,7 +96,7 @@ final class RestoreDetector {
 
 	/**
 	 * Fails while it is too early to create tables again. A restore may have dropped a
-	 * table since the last look, or even have created it again, so call this method
+	 * table since the last check, or even have created it again, so call this method
 	 * before creating any table.
 	 * @param table a table that is about to be created, without its prefix
 	 */

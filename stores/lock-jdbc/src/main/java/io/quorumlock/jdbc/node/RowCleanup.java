@@ -11,13 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.event.Level;
 
 /**
- * The housekeeping on one connection: it removes unused rows, and keeps the logged copy
- * of the texts in step. Only the node's worker uses this class.
+ * The cleanup on one connection: it removes unused rows, and keeps the logged copy of the
+ * saved values in step. Only the node's worker uses this class.
  */
 final class RowCleanup {
 
 	/**
-	 * How many pages of texts a new connection reconciles. It leaves the rest to the
+	 * How many pages of values a new connection reconciles. It leaves the rest to the
 	 * cleanup.
 	 */
 	private static final int FIRST_PAGES = 4;
@@ -40,7 +40,7 @@ final class RowCleanup {
 
 	/**
 	 * Removes the unused rows from one page of names. The first page also removes expired
-	 * sessions, and notices if the table of logged texts has been added.
+	 * sessions, and notices if the table of logged values has been added.
 	 * @param after where the page begins, empty for the first one
 	 */
 	Purged purgePage(String after) throws SQLException {
@@ -56,7 +56,7 @@ final class RowCleanup {
 	}
 
 	/**
-	 * After an upgrade, this makes the saved texts durable. After a crash, it restores
+	 * After an upgrade, this makes the saved values durable. After a crash, it restores
 	 * them for version 0.4.
 	 */
 	void reconcileFirstValues() throws SQLException {
@@ -84,7 +84,8 @@ final class RowCleanup {
 			}
 			// The table may be gone, and this fails too if the connection is lost
 			this.valueTableLog.found(this.loggedValues.table().check());
-			this.failures.failed(DatabaseFailure.mayPass(ex) ? Level.DEBUG : Level.WARN, "copying saved texts", ex);
+			this.failures.failed(DatabaseFailure.mayPass(ex) ? Level.DEBUG : Level.WARN,
+					"copying saved checkpoints and job state", ex);
 			return null;
 		}
 	}

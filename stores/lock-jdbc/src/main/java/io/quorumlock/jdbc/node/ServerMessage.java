@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import io.quorumlock.node.connection.ServerErrorSanitizer;
 
 /**
- * Finds the words of the server in a failure. A driver's own messages are never shown,
+ * Finds the server's own message in a failure. A driver's own messages are never shown,
  * because they may repeat the URL with its password.
  */
 final class ServerMessage {
@@ -23,7 +23,7 @@ final class ServerMessage {
 	private ServerMessage() {
 	}
 
-	/** Returns the words in parentheses, or an empty string if the server has none. */
+	/** Returns the message in parentheses, or an empty string if the server has none. */
 	static String of(SQLException failure) {
 		SQLException origin = origin(failure);
 		return isOfServer(origin) ? " ("

@@ -236,8 +236,8 @@ final class TableSetup {
 	}
 
 	/**
-	 * Looks for the table of logged texts, which version 0.5 has added, and creates it if
-	 * that does no harm.
+	 * Looks for the table of logged values, which version 0.5 has added, and creates it
+	 * if that does no harm.
 	 */
 	void findValues(ValueTableCheck table, FailureLog failures) throws SQLException {
 		String name = this.settings.tablePrefix() + "text";
@@ -247,7 +247,7 @@ final class TableSetup {
 				this.created.add(name);
 			}
 			catch (SQLException ex) {
-				failures.failed(Level.DEBUG, "creating the table for saved texts", ex);
+				failures.failed(Level.DEBUG, "creating the table for checkpoints and job state", ex);
 			}
 			table.check();
 		}

@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs why a node cannot use the table of logged texts, whenever the reason changes. The
+ * Logs why a node cannot use the table of logged values, whenever the reason changes. The
  * entry is a warning if the node could use the table before. Only the node's worker uses
  * this class.
  */

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
  * database order the transactions, so no clock is involved. The guarantee ends when a
  * {@link FenceSweep} deletes the row, at least a week after its token was raised.
  * <p>
- * A read-write lock has a further row for each seat. A reader enters the row of its seat
- * with a {@link ReaderSlotToken}, and a writer enters all {@link WriterRows}.
+ * A read-write lock has a further row for each reader slot. A reader enters the row of
+ * its slot with a {@link ReaderSlotToken}, and a writer enters all {@link WriterRows}.
  * <p>
  * The statements for entering run on the application's thread, in the application's
  * transaction. The class is thread-safe. Its state only chooses which statement to try

@@ -17,8 +17,9 @@ import io.quorumlock.jdbc.store.FenceTable.Access;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one transaction through its {@linkplain FenceTables fence tables}, one lock after
- * the other. A passage cannot be used again once the transaction was committed.
+ * The fence check of one transaction, which takes it through its {@linkplain FenceTables
+ * fence tables}, one lock after the other. A check cannot be used again once the
+ * transaction was committed.
  */
 public final class FenceCheck {
 
@@ -40,7 +41,10 @@ public final class FenceCheck {
 
 	private final boolean wantsSavepoint;
 
-	/** The last publication of a seat that the first statement, of any lock, will see. */
+	/**
+	 * The last publication of a reader slot that the first statement, of any lock, will
+	 * see.
+	 */
 	private final long visible;
 
 	private boolean hasSavepoint;
@@ -87,7 +91,7 @@ public final class FenceCheck {
 	/**
 	 * Enters all fence tables of the transaction as a writer.
 	 * @param tokens the tokens by stored name: that of the lock itself, and then those of
-	 * all seats, in the same order on every instance
+	 * all slots, in the same order on every instance
 	 * @see #enter(State, String, long, Collection)
 	 */
 	public Outcome enterAsWriter(State state, Map<String, Long> tokens, Collection<FenceTable> passed)

@@ -52,7 +52,7 @@ public final class FenceTables {
 	}
 
 	/**
-	 * Starts the passage of a transaction.
+	 * Starts the fence check of a transaction.
 	 * @param first whether the transaction has not yet entered with any lock
 	 * @param seconds supplies how long the next statement may take, which is at least 1
 	 */

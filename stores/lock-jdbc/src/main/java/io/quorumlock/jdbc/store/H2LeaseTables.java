@@ -40,8 +40,8 @@ class H2LeaseTables extends SqlLeaseTables {
 
 	/**
 	 * Checks that no instance is registered, which is the case after all have shut down
-	 * in order. The mark must exist too, because new tables would have lost the
-	 * registrations.
+	 * in order. The incarnation marker must exist too, because new tables would have lost
+	 * the registrations.
 	 */
 	@Override
 	public boolean hasOutlivedInstances() throws SQLException {

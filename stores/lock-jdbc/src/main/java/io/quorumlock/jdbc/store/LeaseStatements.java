@@ -31,8 +31,8 @@ final class LeaseStatements {
 	static final int PAGE = 500;
 
 	/**
-	 * How many names a listing looks at in one statement. No index finds the names that
-	 * have an owner, and renewals wait behind the statement.
+	 * How many names a listing reads in one statement. No index finds the names that have
+	 * an owner, and renewals wait behind the statement.
 	 */
 	static final int LISTED = 10_000;
 
@@ -46,7 +46,7 @@ final class LeaseStatements {
 	/** All that an operation on a name needs, in a single row. */
 	final String read;
 
-	/** Like {@link #read}, but assumes that the marks are genuine. */
+	/** Like {@link #read}, but assumes that the incarnation markers are genuine. */
 	final String readWithoutMarker;
 
 	final String session;
@@ -72,25 +72,25 @@ final class LeaseStatements {
 
 	final String changeIncarnation;
 
-	/** Removes the note about the marks of other incarnations. */
+	/** Removes the rows which say that other incarnations have markers. */
 	final String forgetMarkers;
 
 	/**
-	 * Notes beside an incarnation that it has marks. Version 0.2 removes this row when it
-	 * begins an incarnation, as the row names no server.
+	 * Records beside an incarnation that it has markers. Version 0.2 removes this row
+	 * when it begins an incarnation, as the row names no server.
 	 */
 	final String recordMarkers;
 
-	/** Removes the marks of all incarnations. */
+	/** Removes the markers of all incarnations. */
 	final List<String> removeMarkers;
 
-	/** Reads the origins to store in the marks of a new incarnation. */
+	/** Reads the origins to store in the markers of a new incarnation. */
 	final String origins;
 
-	/** Writes the mark among the names. */
+	/** Writes the marker among the names. */
 	final String writeNameMarker;
 
-	/** Writes the mark among the sessions, with the place of the server. */
+	/** Writes the marker among the sessions, with the place of the server. */
 	final String writeSessionMarker;
 
 	final String openSession;
@@ -218,7 +218,8 @@ final class LeaseStatements {
 		this.unusedNames = "select count(*) as seen, max(name) as last_name, sum(case when " + unused
 				+ " then 1 else 0 end) as unused, max(case when " + unused + " then fence end) as fence from "
 				+ "(select * from lock_name where name > ? order by name limit " + PAGE + ") p";
-		// Any connection keeps a seal here, because the names are removed in any case
+		// Any connection keeps the protocol flag here, because the names are removed in
+		// any case
 		this.raiseFloor = (dialect == Dialect.POSTGRESQL) ? RAISE_FLOOR_UNDER_FLAG
 				: "update lock_node set votes_from = ? where votes_from < ? and " + isPresent.replace("n.", "");
 		this.removeUnusedNames = removeUnlocked("lock_name", "name",

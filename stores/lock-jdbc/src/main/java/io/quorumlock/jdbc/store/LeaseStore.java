@@ -37,10 +37,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * <b>Batches.</b> The number of statements does not grow with the number of names. A
  * <em>merged statement</em> first grants the free names and releases the names that
- * nobody waits for, without reading them. Texts are saved in the same way. The operations
- * that these statements refuse are then decided together, in a {@link NameWriteBatch}. A
- * request is open until its answer is final, so after a failed statement the caller runs
- * only the open requests again.
+ * nobody waits for, without reading them. Values are saved in the same way. The
+ * operations that these statements refuse are then decided together, in a
+ * {@link NameWriteBatch}. A request is open until its answer is final, so after a failed
+ * statement the caller runs only the open requests again.
  * <p>
  * <b>Invariants.</b>
  * <ul>
@@ -83,7 +83,8 @@ public class LeaseStore {
 
 	/**
 	 * How many operations on one name go into merged statements. Two are common, such as
-	 * a release and the next acquire. The rules take any number of them in one round.
+	 * a release and the next acquire. The rules take any number of them in one write
+	 * batch.
 	 */
 	private static final int MERGED_PASSES = 2;
 
@@ -289,7 +290,7 @@ public class LeaseStore {
 		return further;
 	}
 
-	/** Runs a round for the first session that has something left to do. */
+	/** Runs a write batch for the first session that has something left to do. */
 	private void runWriteBatch(List<NameRequests> names, long connection) throws SQLException {
 		SessionId session = null;
 		List<NameRequests> due = new ArrayList<>();
@@ -334,7 +335,7 @@ public class LeaseStore {
 		QuarantineCause cause = (former == null) ? emptied(state.nowMicros()) : Objects
 			.requireNonNullElse(this.rules.forgotten(state.marker(), state.genuineMarker()), QuarantineCause.RESTARTED);
 		if (isShutOut(former)) {
-			// The quarantine must outlast all rolls, so it counts from now
+			// The quarantine must outlast all membership views, so it counts from now
 			if (begin(former, cause, state.nowMicros())) {
 				coverDelay(state.nowMicros());
 			}
@@ -346,8 +347,8 @@ public class LeaseStore {
 	}
 
 	/**
-	 * Lengthens a quarantine by the time that it took to break the seal. Nothing was
-	 * lost, so other instances could renew their sessions and rolls until the commit.
+	 * Lengthens a quarantine by the time that it took to break the flag. Nothing was
+	 * lost, so other instances could renew their sessions and views until the commit.
 	 */
 	private void coverDelay(long startedAt) throws SQLException {
 		StoredState state = this.tables.read(null, null);
@@ -358,7 +359,7 @@ public class LeaseStore {
 		}
 	}
 
-	/** Returns whether this connection has to take the seal for a loss. */
+	/** Returns whether this connection has to take the flag for a loss. */
 	private boolean isShutOut(@Nullable Incarnation incarnation) {
 		return incarnation != null && incarnation.protocolFlag() != ProtocolFlag.NONE
 				&& !this.tables.status().usesRollCall();

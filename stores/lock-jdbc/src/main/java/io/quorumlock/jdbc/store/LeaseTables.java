@@ -30,7 +30,7 @@ public interface LeaseTables {
 
 	/**
 	 * Reads the state for a release. A release grants nothing if nobody waits, so the
-	 * check of the marks may be skipped in that case.
+	 * check of the incarnation markers may be skipped in that case.
 	 */
 	default StoredState readForRelease(String name, SessionId session) throws SQLException {
 		return read(name, session);
@@ -43,8 +43,8 @@ public interface LeaseTables {
 	List<StoredState> readAll(List<String> names, @Nullable SessionId session) throws SQLException;
 
 	/**
-	 * Reads like {@link #readAll}, and adds the texts that only a durable copy has.
-	 * Operations that concern no text do not pay for that.
+	 * Reads like {@link #readAll}, and adds the values that only a durable copy has.
+	 * Operations that concern no value do not pay for that.
 	 */
 	default List<StoredState> readWithValues(List<String> names, @Nullable SessionId session) throws SQLException {
 		return readAll(names, session);
@@ -68,17 +68,18 @@ public interface LeaseTables {
 	void keepLongestLease(long millis) throws SQLException;
 
 	/**
-	 * Begins an incarnation, and writes its marks into the tables with grants and
+	 * Begins an incarnation, and writes its markers into the tables with grants and
 	 * sessions, unless another instance has just done so.
-	 * @param metadata its first notes, or {@code null} if an older version has begun it
+	 * @param metadata its first metadata, or {@code null} if an older version has begun
+	 * it
 	 * @return whether it began
 	 */
 	boolean begin(@Nullable Incarnation former, Incarnation next, long longestLeaseMillis,
 			@Nullable NodeMetadata metadata) throws SQLException;
 
 	/**
-	 * Writes the marks for an incarnation that version 0.2 has begun without marks.
-	 * @return {@code false} if the incarnation is over, or had marks that were lost
+	 * Writes the markers for an incarnation that version 0.2 has begun without markers.
+	 * @return {@code false} if the incarnation is over, or had markers that were lost
 	 */
 	default boolean adopt(Incarnation incarnation) throws SQLException {
 		return false;
@@ -172,7 +173,7 @@ public interface LeaseTables {
 
 	/**
 	 * Changes the records of many names, each under its own conditions.
-	 * @param changes changes that leave the saved texts as they are, in the order of
+	 * @param changes changes that leave the saved values as they are, in the order of
 	 * their names, each name once
 	 * @param asker who has to be alive for the changes that need it, {@code null} if none
 	 * does
@@ -205,11 +206,11 @@ public interface LeaseTables {
 	}
 
 	/**
-	 * Saves texts without reading their rows first, if the database can do that. The
-	 * texts of a name are saved only if their lease owns the name, and each is newer than
-	 * the stored text of its key.
+	 * Saves values without reading their rows first, if the database can do that. The
+	 * values of a name are saved only if their lease owns the name, and each is newer
+	 * than the stored value of its key.
 	 * @param saves the saves of one session, in the order of their names, each name once
-	 * @return the names whose texts were saved. The others are left for the rules to
+	 * @return the names whose values were saved. The others are left for the rules to
 	 * decide
 	 */
 	default Set<String> save(List<ValueSaves> saves, Asker asker) throws SQLException {

@@ -40,7 +40,8 @@ final class ListColumns {
 	}
 
 	/**
-	 * One saved text a line: key, token, revision, end of its retention, and the text.
+	 * Writes the column {@code texts}, whose name stands for the saved values. It has one
+	 * value a line: key, token, revision, end of its retention, and the value.
 	 */
 	static @Nullable String savedValues(Map<String, NameRecord.Value> savedValues) {
 		return orNull(savedValues.entrySet().stream().map((entry) -> {
@@ -63,7 +64,7 @@ final class ListColumns {
 		return savedValues;
 	}
 
-	/** Returns a key or a text as it stands in a line of the column. */
+	/** Returns a key or a value as it stands in a line of the column. */
 	static String field(String text, Connection connection) throws SQLException {
 		return NameColumn.escapeForeign(escape(text), connection);
 	}

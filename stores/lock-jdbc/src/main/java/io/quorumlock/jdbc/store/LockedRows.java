@@ -70,7 +70,7 @@ public final class LockedRows {
 
 	private final LongSupplier nanos;
 
-	/** The names that were locked at the last look, as they are stored. */
+	/** The names that were locked at the last check, as they are stored. */
 	private final Set<String> known = new HashSet<>();
 
 	/** The names that were found in a locked gap, with the time at which they were. */

@@ -10,17 +10,17 @@ import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.worker.WorkerConnection.Purged;
 
 /**
- * Keeps {@code lock_text}, the logged copy of the saved texts, in step with the unlogged
- * column {@code lock_name.texts}.
+ * Keeps {@code lock_text}, the logged copy of the saved values, in step with the unlogged
+ * column {@code lock_name.texts}. In these stored names, "text" stands for a saved value.
  * <p>
  * {@link PostgresValueWriter} writes both copies together. They differ only after a crash
  * or a failover has emptied the column, or after a save by version 0.4, which knows only
- * the column. Reads take the newer text of each key, so they do not wait for this class.
- * It makes the texts of version 0.4 durable, shows that version what has survived, and
+ * the column. Reads take the newer value of each key, so they do not wait for this class.
+ * It makes the values of version 0.4 durable, shows that version what has survived, and
  * raises the highest tokens.
  * <p>
  * A logged row is only written while the unlogged row is locked, and gets the newest
- * texts of both. Nothing here waits for a disk or a standby server, because nobody is
+ * values of both. Nothing here waits for a disk or a standby server, because nobody is
  * promised these writes.
  */
 public final class LoggedValues {
@@ -30,7 +30,7 @@ public final class LoggedValues {
 	private static final String NOW = "(select " + Dialect.POSTGRESQL.clockMicros() + " / 1000)";
 
 	/**
-	 * An expired copy stays as long as the unlogged texts do, or it would be copied
+	 * An expired copy stays as long as the unlogged values do, or it would be copied
 	 * again.
 	 */
 	private static final String COMPARE = """
@@ -124,9 +124,9 @@ public final class LoggedValues {
 	}
 
 	/**
-	 * Restores the names whose texts have a token above the start of an incarnation. That
-	 * happens if the clock of an instance or of the former server was ahead. The next
-	 * holder could otherwise get a lower token, and its saves would be ignored as
+	 * Restores the names whose values have a token above the start of an incarnation.
+	 * That happens if the clock of an instance or of the former server was ahead. The
+	 * next holder could otherwise get a lower token, and its saves would be ignored as
 	 * outdated.
 	 */
 	void raiseTokens(long incarnation) throws SQLException {

@@ -14,15 +14,16 @@ import org.jspecify.annotations.Nullable;
  * Translates between the roll call and its rows in {@code lock_session}. The column
  * {@code holder} of each row begins with the number of the format.
  * <p>
- * The row {@code r} of the roll never expires. Its {@code holder} has the state, the
- * name, the number of members and the time of the first beat. Its
- * {@code connection_number} says until when the roll may be good. Its
+ * The row {@code r} of the membership view has the id {@code @roll}, in which "roll"
+ * stands for the view. The row never expires. Its {@code holder} has the state, the name,
+ * the number of members and the time of the first heartbeat. Its
+ * {@code connection_number} says until when the view may be good. Its
  * {@code reply_channel} has the number of takers, the time of the next count and the
  * turnover.
  * <p>
  * The row {@code e} of an entry looks like a session to all older versions, which remove
  * it once it has expired. Its {@code holder} has the time at which it was created,
- * {@code connection_number} the name of its roll, and {@code reply_channel} the
+ * {@code connection_number} the name of its view, and {@code reply_channel} the
  * instance's key in {@code lock_instance}.
  */
 final class MembershipRows {
@@ -53,23 +54,23 @@ final class MembershipRows {
 			+ "e.incarnation as entry_incarnation, " + ENTERED_AT + " as entry_entered_at, "
 			+ "e.connection_number as entry_roll, e.expires_at as entry_expires_at";
 
-	/** Joins the roll, and the entry whose id is the parameter. */
+	/** Joins the view, and the entry whose id is the parameter. */
 	static final String JOINS = " left join lock_session r on r.id = " + VIEW + " left join lock_session e on e.id = ?";
 
-	/** What the row of the roll holds until the first instance has entered. */
+	/** What the row of the view holds until the first instance has entered. */
 	static final StoredMembershipView BLANK = new StoredMembershipView(
 			new MembershipViewRecord(0, 0, MembershipView.NONE, State.GIVEN_UP, 0, 0, 0), 0);
 
 	private MembershipRows() {
 	}
 
-	/** Returns the column {@code holder} of the roll. */
+	/** Returns the column {@code holder} of the view. */
 	static String head(MembershipViewRecord record) {
 		return LineCodec.join(FORMAT, word(record.state()), record.view().name(), record.view().members(),
 				record.calledAt());
 	}
 
-	/** Returns the column {@code reply_channel} of the roll. */
+	/** Returns the column {@code reply_channel} of the view. */
 	static String counts(MembershipViewRecord record, long turnover) {
 		return LineCodec.join(record.takers(), record.recountAt(), turnover);
 	}
@@ -91,7 +92,7 @@ final class MembershipRows {
 		throw new IllegalArgumentException(word);
 	}
 
-	/** Returns the roll, or {@code null} if there is none that this version can read. */
+	/** Returns the view, or {@code null} if there is none that this version can read. */
 	static @Nullable StoredMembershipView readView(ResultSet row) throws SQLException {
 		long incarnation = row.getLong("roll_incarnation");
 		long goodUntil = row.getLong("roll_good_until");

@@ -8,16 +8,17 @@ import io.quorumlock.node.NodeDecision;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of the roll and of one entry, which is stored completely or not at all.
+ * A change of the membership view and of one entry, which is stored completely or not at
+ * all.
  * <p>
  * The incarnation and the entry must still be as they were read. A write that replaces
- * the roll requires the same of the whole row of the roll, because it rests on a count of
- * the entries and on the roll being void. Any other write requires only the same name and
- * state, and is added to the row. All members can therefore take or report a roll at
+ * the view requires the same of the whole row of the view, because it rests on a count of
+ * the entries and on the view being void. Any other write requires only the same name and
+ * state, and is added to the row. All members can therefore take or report a view at
  * once, without a conflict.
  *
  * @param id the id of the entry
- * @param former the row of the roll as it was read, or {@code null} if there was none
+ * @param former the row of the view as it was read, or {@code null} if there was none
  * @param formerEntry the entry as it was read, or {@code null} if there was none
  * @param nextEntry the new entry, or {@code null} if it is removed
  * @param enters whether the entry is created. Otherwise, it must not have expired
@@ -33,7 +34,7 @@ public record MembershipWrite(String id, @Nullable StoredMembershipView former, 
 				&& this.nextEntry.equals(this.formerEntry);
 	}
 
-	/** Returns whether the write keeps the roll, and is added to its row. */
+	/** Returns whether the write keeps the view, and is added to its row. */
 	public boolean isRelative() {
 		return this.former != null && this.former.record().incarnation() == this.next.incarnation()
 				&& this.former.record().view().equals(this.next.view());

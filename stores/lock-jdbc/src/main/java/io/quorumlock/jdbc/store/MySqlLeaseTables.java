@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The tables in MySQL or MariaDB. A restart loses nothing if each commit waits for the
  * disk, and otherwise counts as a crash. A restart ends all connections, so each new
- * connection compares the server's start time and place with those stored in the marks.
- * The place is needed because the members of a Galera cluster may differ in nothing else.
+ * connection compares the server's start time and place with those stored in the
+ * incarnation markers. The place is needed because the members of a Galera cluster may
+ * differ in nothing else.
  */
 final class MySqlLeaseTables extends SqlLeaseTables {
 
@@ -251,7 +252,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	}
 
 	/**
-	 * Skips the marks if nobody waits, because asking for the creation time of a table
+	 * Skips the markers if nobody waits, because asking for the creation time of a table
 	 * takes as long as the rest of the query.
 	 */
 	@Override
@@ -261,10 +262,10 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	}
 
 	/**
-	 * What the marks say about their server, beside the one that has answered.
+	 * What the markers say about their server, beside the one that has answered.
 	 *
-	 * @param startedAt the second in which the marked server was started
-	 * @param place the place of the marked server
+	 * @param startedAt the second in which the server of the markers was started
+	 * @param place the place of the server of the markers
 	 * @param isDurable whether the commits of both servers wait for the disk
 	 * @param presentStart the second in which the answering server was started
 	 * @param presentPlace the place of the answering server

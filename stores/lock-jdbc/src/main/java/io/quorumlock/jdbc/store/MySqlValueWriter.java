@@ -11,16 +11,16 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedValue;
 
 /**
- * Saves the texts of a name in one statement of MySQL or MariaDB, which edits the lines
- * that {@link ListColumns#savedValues} describes. The statement is only a shortcut. Once
- * the server has refused it, this connection reads and writes the row instead. MySQL
+ * Writes the saved values of a name in one statement of MySQL or MariaDB, which edits the
+ * lines that {@link ListColumns#savedValues} describes. The statement is only a shortcut.
+ * Once the server has refused it, this connection reads and writes the row instead. MySQL
  * refuses it with {@code NO_BACKSLASH_ESCAPES}, for example, because its driver then
  * sends line breaks as binary strings.
  */
 final class MySqlValueWriter {
 
 	/**
-	 * The most texts in one statement, because each number needs a statement of its own.
+	 * The most values in one statement, because each number needs a statement of its own.
 	 */
 	private static final int MAX_VALUES = 8;
 

@@ -55,7 +55,7 @@ public final class NameColumn {
 		return replaceForeign(text, connection, (mark) -> "\\u%04x".formatted(mark));
 	}
 
-	/** Reverses the escaping of a message or a saved text. */
+	/** Reverses the escaping of a message or a saved value. */
 	public static String unescape(String text) {
 		return ESCAPE.matcher(text)
 			.replaceAll((found) -> Matcher.quoteReplacement((found.group(1) != null)

@@ -76,7 +76,7 @@ final class NameRequests {
 		return null;
 	}
 
-	/** Returns whether an open request reads or saves a text. */
+	/** Returns whether an open request reads or saves a value. */
 	boolean concernsValues() {
 		for (PendingOperation request : this.open) {
 			if (concernsValues(request.operation())) {

@@ -21,10 +21,10 @@ import io.quorumlock.node.SessionRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt at the next step of many names, on behalf of one session. One statement
- * reads all rows, and the {@link NodeRules} decide about each. Another statement stores
- * the decisions for the rows that are unchanged. The other names stay open for the next
- * round.
+ * A write batch, which is one attempt at the next step of many names, on behalf of one
+ * session. One statement reads all rows, and the {@link NodeRules} decide about each.
+ * Another statement stores the decisions for the rows that are unchanged. The other names
+ * stay open for the next write batch.
  */
 final class NameWriteBatch {
 
@@ -55,14 +55,15 @@ final class NameWriteBatch {
 	}
 
 	/**
-	 * Runs the round.
-	 * @param names names whose next step belongs to the session of this round, or to none
+	 * Runs the write batch.
+	 * @param names names whose next step belongs to the session of this write batch, or
+	 * to none
 	 */
 	void run(List<NameRequests> names) throws SQLException {
 		run(names, read(names));
 	}
 
-	/** Runs the round on rows that have just been read. */
+	/** Runs the write batch on rows that have just been read. */
 	void run(List<NameRequests> names, List<StoredState> states) throws SQLException {
 		if (!this.store.requireIncarnation(states.get(0))) {
 			return;
@@ -196,8 +197,8 @@ final class NameWriteBatch {
 
 	/**
 	 * Adds empty rows for the names that have none, and leaves the decision to the next
-	 * round. Inserting the decision itself would be unsafe, because the name may have
-	 * been granted, released and purged since it was read.
+	 * write batch. Inserting the decision itself would be unsafe, because the name may
+	 * have been granted, released and purged since it was read.
 	 */
 	private void addRows() throws SQLException {
 		if (this.withoutRow.size() == 1) {

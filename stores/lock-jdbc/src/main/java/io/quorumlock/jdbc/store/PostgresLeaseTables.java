@@ -33,10 +33,10 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 * The merged statement. {@code q} contains the requests, in which a release has the
 	 * token 0. {@code c} is the asking session: it has one row if the session is alive
 	 * and the node votes, and otherwise none. The column {@code fence} is the name's
-	 * highest token. A mark counts only if it names the transaction that has really
-	 * written it ({@code xmin}), which is not true of a copy. A seal counts only on a
-	 * connection that takes part in the roll call. Rows are locked in the order of
-	 * {@code q}.
+	 * highest token. An incarnation marker counts only if it names the transaction that
+	 * has really written it ({@code xmin}), which is not true of a copy. A protocol flag
+	 * counts only on a connection that takes part in the roll call. Rows are locked in
+	 * the order of {@code q}.
 	 */
 	private static final String ACQUIRE_OR_RELEASE = """
 			insert into lock_name as l (name, holder, token, since, session_id, lease, fence, fence_kept_until,
@@ -50,7 +50,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 						and IS_GENUINE
 						and n.started_at >= (select m.fence from lock_name m
 							where m.name = '' and m.next_session_id = m.xmin::text limit 1)
-						and n.started_at <= t.micros and (n.votes_from <= t.micros or IS_LIFTED)
+						and n.started_at <= t.micros and (n.votes_from <= t.micros or HAS_ENDED_EARLY)
 					for share of s) c,
 				(ROWS) q(name, lease, token, fence)
 			where q.token = 0 or q.token > c.votes_from and q.token <= c.micros + MAX_SKEW
@@ -80,7 +80,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 * be that of a shutdown, which has nothing to redo. Its time shows how long the
 	 * server was down, but only until the first checkpoint after the start. The timeline
 	 * is compared because a promoted standby has the checkpoints of its primary, but
-	 * another timeline. The seal stays, and so do the entries of the roll call.
+	 * another timeline. The flag stays, and so do the entries of the roll call.
 	 */
 	private static final String RESUME = """
 			update lock_node n set server = pg_postmaster_start_time(), written_by = %s
@@ -91,7 +91,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			""".formatted(ProtocolFlagColumn.KEPT, Dialect.TIMELINE);
 
 	/**
-	 * Shows without the table of logged texts that no text has a token above the next
+	 * Shows without the table of logged values that no value has a token above the next
 	 * grant: an earlier session has raised the tokens, or the tables are new, or the
 	 * clock has passed every token from before the incarnation.
 	 */
@@ -120,7 +120,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		super(connection, Dialect.POSTGRESQL, prefix, participant);
 		String statement = ACQUIRE_OR_RELEASE.replace("CLOCK", Dialect.POSTGRESQL.clockMicros())
 			.replace("IS_GENUINE", (participant != null) ? ProtocolFlagColumn.IS_GENUINE : "n.written_by = n.xmin")
-			.replace("IS_LIFTED", ProtocolFlagColumn.HAS_ENDED_EARLY)
+			.replace("HAS_ENDED_EARLY", ProtocolFlagColumn.HAS_ENDED_EARLY)
 			.replace("KEPT_UNTIL", "c.micros / 1000 + " + MergedRows.retention(rules))
 			.replace("MAX_SKEW", Long.toString(rules.maxSkewMicros()));
 		this.acquireOrRelease = ROWS.stream().map((rows) -> statement.replace("ROWS", rows)).toList();
@@ -159,8 +159,8 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	/**
-	 * The statements that begin to listen on a channel. They also mark it by an advisory
-	 * lock, which ends with the connection, so that others can tell whether an instance
+	 * The statements that begin to listen on a channel. They also hold an advisory lock
+	 * for it, which ends with the connection, so that others can tell whether an instance
 	 * is gone.
 	 */
 	public static String listen(String channel) {

@@ -21,57 +21,59 @@ final class PostgresMembershipTables extends SqlStatusTables {
 
 	/**
 	 * The id of a row that says that a connection which takes part has opened a session
-	 * off the roll. An instance without a restart guard does that.
+	 * outside the roll call. An instance without a restart guard does that.
 	 */
 	private static final String UNGUARDED = "'@unguarded'";
 
 	/**
-	 * Prolongs what an ordinary beat would prolong, so that the rules find nothing to
-	 * write: the longest lease time in the notes, a good roll that the instance has
-	 * taken, and its entry. Like every write, it locks the roll before the entry.
+	 * Prolongs what an ordinary heartbeat would prolong, so that the rules find nothing
+	 * to write: the longest lease time in the metadata, a good membership view that the
+	 * instance has taken, and its entry. Like every write, it locks the view before the
+	 * entry.
 	 */
 	private static final String PROLONG = """
 			with c as (select n.started_at, CLOCK / 1000 as now from lock_node n where n.id = 1 and IS_PRESENT),
 				held as (update lock_session t set holder = ?, connection_number = c.now + ? from c
-					where t.id = NOTES and t.incarnation = c.started_at and starts_with(t.holder, ?)
+					where t.id = METADATA_ID and t.incarnation = c.started_at and starts_with(t.holder, ?)
 						and t.connection_number < c.now + ?),
 				good as (update lock_session r set connection_number = c.now + ? from c, lock_session e
-					where r.id = ROLL and r.incarnation = c.started_at and IS_CURRENT and RECOUNT_AT > c.now
+					where r.id = VIEW_ID and r.incarnation = c.started_at and IS_CURRENT and RECOUNT_AT > c.now
 						and r.connection_number between c.now and c.now + ? - 1 and NAME <> ?
 						and e.id = ? and e.connection_number = NAME and e.expires_at > c.now returning 1)
 			update lock_session e set expires_at = c.now + ? from c
 			where e.id = ? and e.incarnation = c.started_at and e.expires_at > CLOCK / 1000
 				and e.expires_at < c.now + ? and (select count(*) from good) >= 0
 			""".replace("CLOCK", Dialect.POSTGRESQL.clockMicros())
-		.replace("NOTES", METADATA)
-		.replace("ROLL", MembershipRows.VIEW)
+		.replace("METADATA_ID", METADATA)
+		.replace("VIEW_ID", MembershipRows.VIEW)
 		.replace("IS_CURRENT", MembershipRows.IS_CURRENT)
 		.replace("RECOUNT_AT", MembershipRows.RECOUNT_AT)
 		.replace("NAME", MembershipRows.NAME);
 
 	/**
-	 * Looks for sessions off the roll, and for the entries of version 0.4.
+	 * Looks for sessions outside the roll call, and for the entries of version 0.4.
 	 * <p>
-	 * A beat skips the first search once the current roll has been good. An earlier beat
-	 * has then found the seal and no such session. The seal stays for the whole
-	 * incarnation, so only a connection that takes part can have opened one since, and it
-	 * has written the row {@link #UNGUARDED} before. Under the present seal, the rules
-	 * never ask for the second search.
+	 * A heartbeat skips the first search once the current view has been good. An earlier
+	 * heartbeat has then found the protocol flag and no such session. The flag stays for
+	 * the whole incarnation, so only a connection that takes part can have opened one
+	 * since, and it has written the row {@link #UNGUARDED} before. Under the present
+	 * flag, the rules never ask for the second search.
 	 */
 	private static final String OTHERS = """
 			, case when r.incarnation = n.started_at and IS_CURRENT and r.connection_number > 0
 					and not exists (select 1 from lock_session u where u.id = UNGUARDED) then false
-				else exists (select 1 from lock_session s where IS_SESSION and s.id not like 'ON_ROLL%' and IS_ALIVE)
+				else exists (select 1 from lock_session s where IS_SESSION and s.id not like 'TAKES_PART%' and IS_ALIVE)
 				end as has_strangers,
-			case when HAS_PRESENT_SEAL then false
+			case when HAS_PRESENT_FLAG then false
 				else exists (select 1 from lock_session s where s.id like '@entry:%'
 					and split_part(s.holder, ' ', 6) <> 'left' and IS_ALIVE)
-				end as has_former_entries
-			""".replace("IS_CURRENT", MembershipRows.IS_CURRENT)
+				end as has_legacy_entries
+			"""
+		.replace("IS_CURRENT", MembershipRows.IS_CURRENT)
 		.replace("UNGUARDED", UNGUARDED)
 		.replace("IS_SESSION", IS_SESSION)
-		.replace("ON_ROLL", SessionId.IN_ROLL_CALL)
-		.replace("HAS_PRESENT_SEAL", ProtocolFlagColumn.IS_PRESENT)
+		.replace("TAKES_PART", SessionId.IN_ROLL_CALL)
+		.replace("HAS_PRESENT_FLAG", ProtocolFlagColumn.IS_PRESENT)
 		.replace("IS_ALIVE",
 				"s.incarnation = n.started_at and s.expires_at > " + Dialect.POSTGRESQL.clockMicros() + " / 1000");
 
@@ -101,11 +103,11 @@ final class PostgresMembershipTables extends SqlStatusTables {
 
 	private final PostgresMembershipWriter writer;
 
-	/** The query of a beat. */
+	/** The query of a heartbeat. */
 	private final String read;
 
 	/**
-	 * The two statements of an ordinary beat, which take one round trip. The server
+	 * The two statements of an ordinary heartbeat, which take one round trip. The server
 	 * commits the first before it takes the snapshot for the second.
 	 */
 	private final String prolongAndRead;
@@ -133,7 +135,7 @@ final class PostgresMembershipTables extends SqlStatusTables {
 			row.next();
 			StoredStatus status = new StoredStatus(this.tables.state(row), readMetadata(row),
 					MembershipRows.readView(row), MembershipRows.readEntry(row), row.getBoolean("has_strangers"),
-					row.getBoolean("has_former_entries"));
+					row.getBoolean("has_legacy_entries"));
 			noteFlag(status);
 			return status;
 		}
@@ -202,10 +204,10 @@ final class PostgresMembershipTables extends SqlStatusTables {
 	}
 
 	/**
-	 * Looks for a registered instance without an entry. If the database was sealed before
-	 * it lost its entries, such an instance of this version takes part too, but may have
-	 * been killed. Its registration lasts for minutes, and must not hold up the roll call
-	 * for that long.
+	 * Looks for a registered instance without an entry. If the database was flagged
+	 * before it lost its entries, such an instance of this version takes part too, but
+	 * may have been killed. Its registration lasts for minutes, and must not hold up the
+	 * roll call for that long.
 	 */
 	@Override
 	public boolean hasMembersOutsideRollCall() throws SQLException {

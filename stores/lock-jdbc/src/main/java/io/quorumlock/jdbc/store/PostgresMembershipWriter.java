@@ -18,19 +18,19 @@ import org.jspecify.annotations.Nullable;
 final class PostgresMembershipWriter {
 
 	/**
-	 * {@code c} locks the row of the roll if it meets the condition. The server tests
-	 * that again if it had to wait for the row. The entry is written only then, and the
-	 * roll only if the entry was written.
+	 * {@code c} locks the row of the membership view if it meets the condition. The
+	 * server tests that again if it had to wait for the row. The entry is written only
+	 * then, and the view only if the entry was written.
 	 */
 	private static final String WRITE = """
 			with c as (select n.started_at from lock_node n, lock_session r
 					where n.id = 1 and n.started_at = ? and IS_PRESENT
-						and r.id = ROLL and r.incarnation = ? and r.holder = ? CONDITION for update of r),
+						and r.id = VIEW_ID and r.incarnation = ? and r.holder = ? CONDITION for update of r),
 				written as (ENTRY returning 1),
-				changed as (update lock_session r set CHANGE from written where r.id = ROLL returning 1)
+				changed as (update lock_session r set CHANGE from written where r.id = VIEW_ID returning 1)
 			select (select count(pg_notify(m.channel, m.text)) from changed,
 				unnest(?::text[], ?::text[]) as m(channel, text)) from changed
-			""".replace("ROLL", MembershipRows.VIEW);
+			""".replace("VIEW_ID", MembershipRows.VIEW);
 
 	private static final String IS_UNCHANGED = "and r.connection_number = ? and r.reply_channel = ?";
 

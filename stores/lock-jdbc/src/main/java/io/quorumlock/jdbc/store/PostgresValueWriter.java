@@ -11,8 +11,8 @@ import java.util.Set;
 import io.quorumlock.node.Operation;
 
 /**
- * Saves the texts of many names in one statement of PostgreSQL, which edits the lines
- * that {@link ListColumns#savedValues} describes. If there is a table of
+ * Writes the saved values of many names in one statement of PostgreSQL, which edits the
+ * lines that {@link ListColumns#savedValues} describes. If there is a table of
  * {@link LoggedValues}, the same statement writes that copy, and its commit waits for
  * whatever the connection's {@code synchronous_commit} asks for.
  */

@@ -5,9 +5,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Shows without any table that instances keep their locks in the tables. Each such
- * connection holds an advisory lock of PostgreSQL, or a named lock of MySQL or MariaDB,
- * which ends with the connection.
+ * An advisory lock that shows, without any table, that instances keep their locks in the
+ * tables. Each such connection holds an advisory lock of PostgreSQL, or a named lock of
+ * MySQL or MariaDB, which ends with the connection.
  */
 final class PresenceLock {
 

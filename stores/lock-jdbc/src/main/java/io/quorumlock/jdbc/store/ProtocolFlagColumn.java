@@ -12,15 +12,15 @@ import org.jspecify.annotations.Nullable;
  * PostgreSQL.
  * <p>
  * The column {@code written_by} normally equals {@code xmin}, the transaction that has
- * really written the row. A seal flips one high bit of the column, and a lift flips
+ * really written the row. A flag flips one high bit of the column, and an early end flips
  * another. Version 0.4 has two bits of its own. Each older version takes a difference
  * that it does not know for a restored copy. A real copy differs in other bits, so it is
- * noticed under a seal too.
+ * noticed under a flag too.
  * <p>
- * A sealed row also has one microsecond added to {@code votes_from}. Older versions raise
- * the longest lease time on the condition that this column is unchanged, and rewrite
- * {@code written_by} as they do so. Such an update would otherwise remove a seal that was
- * stored after they had read the row.
+ * A flagged row also has one microsecond added to {@code votes_from}. Older versions
+ * raise the longest lease time on the condition that this column is unchanged, and
+ * rewrite {@code written_by} as they do so. Such an update would otherwise remove a flag
+ * that was stored after they had read the row.
  */
 final class ProtocolFlagColumn {
 
@@ -32,13 +32,13 @@ final class ProtocolFlagColumn {
 
 	private static final long LEGACY_ENDED_EARLY = 1L << 31;
 
-	/** The bits in which the row differs from an unsealed row. */
+	/** The bits in which the row differs from an unflagged row. */
 	static final String BITS = "(n.written_by::text::int8 # n.xmin::text::int8)";
 
-	/** The condition that the row is no copy, whatever its seal. */
+	/** The condition that the row is no copy, whatever its flag. */
 	static final String IS_GENUINE = hasFlag((protocolFlag) -> true);
 
-	/** The condition that the row has the seal of this version. */
+	/** The condition that the row has the flag of this version. */
 	static final String IS_PRESENT = hasFlag(ProtocolFlag::isPresent);
 
 	static final String HAS_ENDED_EARLY = hasFlag(ProtocolFlag::hasEndedEarly);
@@ -46,7 +46,7 @@ final class ProtocolFlagColumn {
 	/** What the row has added to {@code votes_from}. */
 	static final String OFFSET = "least(" + BITS + ", 1)";
 
-	/** The value of {@code written_by} for an update that keeps the seal. */
+	/** The value of {@code written_by} for an update that keeps the flag. */
 	static final String KEPT = writtenBy(BITS);
 
 	private ProtocolFlagColumn() {
@@ -74,12 +74,12 @@ final class ProtocolFlagColumn {
 		};
 	}
 
-	/** Returns what a row with a seal has added to {@code votes_from}. */
+	/** Returns what a row with a flag has added to {@code votes_from}. */
 	static long offset(ProtocolFlag protocolFlag) {
 		return (protocolFlag != ProtocolFlag.NONE) ? 1 : 0;
 	}
 
-	/** Returns the seal of a row. A copy has none, and neither has a missing row. */
+	/** Returns the flag of a row. A copy has none, and neither has a missing row. */
 	static ProtocolFlag read(@Nullable String writtenBy, @Nullable String xmin) {
 		if (writtenBy == null || xmin == null || writtenBy.equals(xmin)) {
 			return ProtocolFlag.NONE;

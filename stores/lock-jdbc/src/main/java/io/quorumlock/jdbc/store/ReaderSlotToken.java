@@ -17,13 +17,13 @@ import io.quorumlock.jdbc.store.Fence.Outcome;
 import io.quorumlock.jdbc.store.Fence.State;
 
 /**
- * The token of a seat, with which all readers of an instance enter the {@link Fence}. The
- * first transaction <em>publishes</em> the token: it raises the row and commits. After
- * that, each transaction only takes a shared lock on the row.
+ * The token of a reader slot, with which all readers of an instance enter the
+ * {@link Fence}. The first transaction <em>publishes</em> the token: it raises the row
+ * and commits. After that, each transaction only takes a shared lock on the row.
  * <p>
  * Readers often begin at the same moment, but only one of them may raise the row. Raising
  * locks the row even if it has the token already, so a second reader would wait for the
- * whole transaction of the first. All readers of a seat must therefore use the same
+ * whole transaction of the first. All readers of a slot must therefore use the same
  * object. It only chooses their statements, and the row alone decides the outcome.
  * Thread-safe.
  */
@@ -37,8 +37,8 @@ public final class ReaderSlotToken {
 	private final Map<List<String>, Publication> publications = new ConcurrentHashMap<>();
 
 	/**
-	 * Creates the token for one grant of a seat.
-	 * @param name the stored name of the seat
+	 * Creates the token for one grant of a slot.
+	 * @param name the stored name of the slot
 	 */
 	public ReaderSlotToken(String name, long token) {
 		this.name = name;
@@ -92,7 +92,7 @@ public final class ReaderSlotToken {
 
 	}
 
-	/** The row of the seat, for one attempt of one transaction. */
+	/** The row of the slot, for one attempt of one transaction. */
 	private final class Row implements FenceRows {
 
 		private final Fence fence;

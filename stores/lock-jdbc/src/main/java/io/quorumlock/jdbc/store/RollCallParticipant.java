@@ -40,8 +40,8 @@ public final class RollCallParticipant {
 	}
 
 	/**
-	 * Returns whether the instance has seen the database sealed, and has not heard since
-	 * then that it has to stay unsealed.
+	 * Returns whether the instance has seen the database flagged, and has not heard since
+	 * then that it has to stay unflagged.
 	 */
 	boolean comesFromFlag() {
 		return this.comesFromFlag;

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The <em>place</em> of a server is what two servers cannot have at the same time, and
  * what a restart keeps: for example the host, the port and the data directory. It is
- * stored with the marks of an incarnation. A server that runs in the stored place proves
- * that the former one had ended before it started.
+ * stored with the incarnation markers. A server that runs in the stored place proves that
+ * the former one had ended before it started.
  */
 final class ServerIdentity {
 

@@ -58,7 +58,7 @@ public final class SessionOverrides implements AutoCloseable {
 				require("sql_safe_updates", row.getBoolean(1) ? "1" : "0", "0");
 				require("sql_select_limit", row.getString(2), NO_LIMIT);
 				require("completion_type", row.getString(3), "NO_CHAIN");
-				// The marks have an empty name
+				// The incarnation markers have an empty name
 				List<String> modes = List.of(Objects.requireNonNullElse(row.getString(4), "").split(","));
 				require("sql_mode", literal(modes.stream()),
 						literal(modes.stream().filter((mode) -> !mode.equals("EMPTY_STRING_IS_NULL"))));

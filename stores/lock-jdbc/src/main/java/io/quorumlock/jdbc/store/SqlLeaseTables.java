@@ -168,7 +168,8 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	/**
-	 * Reads the state without checking the marks, which is slow in some databases.
+	 * Reads the state without checking the incarnation markers, which is slow in some
+	 * databases.
 	 */
 	final StoredState readWithoutMarker(String name, SessionId session) throws SQLException {
 		return read(this.sql.readWithoutMarker, name, session);
@@ -292,8 +293,8 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	/**
-	 * Begins an incarnation and writes its marks in one transaction. Does nothing if the
-	 * incarnation has had marks before.
+	 * Begins an incarnation and writes its markers in one transaction. Does nothing if
+	 * the incarnation has had markers before.
 	 */
 	private boolean writeMarkerIf(Incarnation incarnation, @Nullable NodeMetadata metadata, SqlRunner.Steps beginning)
 			throws SQLException {
@@ -316,7 +317,7 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	/**
-	 * Reads the marks before their commit, so that other instances never see bad ones.
+	 * Reads the markers before their commit, so that other instances never see bad ones.
 	 */
 	private void requireGenuineMarkers() throws SQLException {
 		try (ResultSet row = this.runner.prepare(this.sql.read, null, null).executeQuery()) {
@@ -331,7 +332,7 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	/**
-	 * Adds marks to the tables of version 0.2. This starts no quarantine, unless the
+	 * Adds markers to the tables of version 0.2. This starts no quarantine, unless the
 	 * tables themselves show that they have forgotten grants.
 	 */
 	public final void adopt() throws SQLException {

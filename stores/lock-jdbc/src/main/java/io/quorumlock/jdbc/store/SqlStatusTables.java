@@ -12,16 +12,20 @@ import org.jspecify.annotations.Nullable;
  * The {@link StatusTables} in SQL, for a connection that does not take part in the roll
  * call.
  * <p>
- * The notes are a row of {@code lock_session} whose id no session has. It never expires,
- * so no version removes it, and each incarnation of this version replaces it. Every
- * change of the longest lease time also changes that row. An instance that tells a long
- * time therefore either finds that time held, or conflicts with a concurrent fall.
+ * The metadata is a row of {@code lock_session} whose id no session has. In that id,
+ * "notes" stands for the node metadata. It never expires, so no version removes it, and
+ * each incarnation of this version replaces it. Every change of the longest lease time
+ * also changes that row. An instance that tells a long time therefore either finds that
+ * time held, or conflicts with a concurrent fall.
  */
 class SqlStatusTables implements StatusTables {
 
 	static final String METADATA = "'@notes'";
 
-	/** The condition that the row {@code s} is a session, and no mark, note or entry. */
+	/**
+	 * The condition that the row {@code s} is a session, and no incarnation marker,
+	 * metadata or entry.
+	 */
 	static final String IS_SESSION = "s.id <> '' and s.id not like '@%' and s.id not like '" + MembershipRows.ENTRY
 			+ "%'";
 
@@ -90,7 +94,9 @@ class SqlStatusTables implements StatusTables {
 				row.getLong("notes_held_until"), row.getString("notes_sealable_from")) : null;
 	}
 
-	/** Writes the first notes, within the transaction that begins their incarnation. */
+	/**
+	 * Writes the first metadata, within the transaction that begins their incarnation.
+	 */
 	final void replaceMetadata(StoredNodeMetadata metadata) throws SQLException {
 		if (!write(WRITE_METADATA, metadata)) {
 			write(ADD_METADATA + this.dialect.unlessPresent(), metadata);
@@ -105,8 +111,8 @@ class SqlStatusTables implements StatusTables {
 	/**
 	 * Uses a transaction only if both rows change, which is rare. The row of the node
 	 * comes last, because a rollback does not undo a change of a MEMORY table on MySQL.
-	 * If the commit is lost there, the notes no longer count, and the time that survives
-	 * crashes is merely too long.
+	 * If the commit is lost there, the metadata no longer counts, and the time that
+	 * survives crashes is merely too long.
 	 */
 	@Override
 	public final boolean change(StatusChange change) throws SQLException {
@@ -131,7 +137,9 @@ class SqlStatusTables implements StatusTables {
 				former.flaggableFrom());
 	}
 
-	/** Looks at the sessions again, because older versions do not wait for the notes. */
+	/**
+	 * Looks at the sessions again, because older versions do not wait for the metadata.
+	 */
 	private boolean lowerLongestLease(StatusChange change) throws SQLException {
 		this.runner.change(LOWER_LONGEST_LEASE, change.next().longestLeaseMillis(),
 				change.former().longestLeaseMillis());

@@ -4,11 +4,11 @@ import io.quorumlock.node.Incarnation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of the incarnation, of the notes, or of both.
+ * A change of the incarnation, of the metadata, or of both.
  *
- * @param formerMetadata the row of the notes as it was read, or {@code null} if there was
- * none
- * @param nextMetadata the new row of the notes, or {@code null} if it stays as it is
+ * @param formerMetadata the row of the metadata as it was read, or {@code null} if there
+ * was none
+ * @param nextMetadata the new row of the metadata, or {@code null} if it stays as it is
  * @param nowMillis the clock of the database when the rows were read
  */
 public record StatusChange(Incarnation former, Incarnation next, @Nullable StoredNodeMetadata formerMetadata,

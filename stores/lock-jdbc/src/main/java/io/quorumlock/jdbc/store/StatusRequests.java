@@ -16,13 +16,13 @@ import io.quorumlock.node.StatusRules;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the status queries and beats of one batch through the {@link StatusRules}.
+ * Runs the status queries and heartbeats of one batch through the {@link StatusRules}.
  * <p>
- * A beat first stores its entry, if it has none, and reads again. It then stores the roll
- * and the entry in one {@link MembershipWrite}, and only afterwards changes the
- * incarnation. A lift is thus never visible without the roll that caused it. If a write
- * meets a conflict, the beat starts again. What it has stored by then is like a beat
- * whose answer was lost.
+ * A heartbeat first stores its entry, if it has none, and reads again. It then stores the
+ * membership view and the entry in one {@link MembershipWrite}, and only afterwards
+ * changes the incarnation. An early end is thus never visible without the view that
+ * caused it. If a write meets a conflict, the heartbeat starts again. What it has stored
+ * by then is like a heartbeat whose answer was lost.
  * <p>
  * The slower a database is, the more requests pile up in one batch. If each took a
  * statement, every batch would take longer than the one before. Requests that say the
@@ -63,7 +63,10 @@ final class StatusRequests {
 		return this.lastAnswer;
 	}
 
-	/** A beat may differ in the time until the seal, which runs down between beats. */
+	/**
+	 * A heartbeat may differ in the time until the protocol flag, which runs down between
+	 * heartbeats.
+	 */
 	private boolean repeatsLast(Operation operation) {
 		if (operation instanceof Operation.Heartbeat heartbeat
 				&& this.lastOperation instanceof Operation.Heartbeat last) {
@@ -103,7 +106,7 @@ final class StatusRequests {
 		return storeStatus(decision, read, node) ? decision.answer() : null;
 	}
 
-	/** Stores the roll and the entry, and returns whether there was no conflict. */
+	/** Stores the view and the entry, and returns whether there was no conflict. */
 	private boolean storeView(Operation.Heartbeat heartbeat, NodeDecision decision, boolean enters, StoredStatus read)
 			throws SQLException {
 		MembershipChange change = Objects.requireNonNull(decision.view());
@@ -113,14 +116,15 @@ final class StatusRequests {
 	}
 
 	/**
-	 * Stores the incarnation and the notes, and returns whether there was no conflict.
+	 * Stores the incarnation and the metadata, and returns whether there was no conflict.
 	 */
 	private boolean storeStatus(NodeDecision decision, StoredStatus read, StatusSnapshot node) throws SQLException {
 		Incarnation former = node.incarnation();
 		Incarnation next = (decision.incarnation() != null) ? decision.incarnation() : former;
 		if (!former.protocolFlag().isPresent() && next.protocolFlag().isPresent()
 				&& this.status.hasMembersOutsideRollCall()) {
-			// The notes stay as they are, so the first beat of the last member seals
+			// The metadata stays as it is, so the first heartbeat of the last member sets
+			// the flag
 			next = new Incarnation(next.startedAt(), next.votesFrom(), next.longestLeaseMillis(), next.cause(),
 					former.protocolFlag());
 		}

@@ -8,11 +8,11 @@ import io.quorumlock.node.Operation;
 
 /**
  * The part of the {@link LeaseTables} that concerns the node as a whole: its restart
- * guard, its notes and its roll call.
+ * guard, its metadata and its roll call.
  */
 public interface StatusTables {
 
-	/** Reads the clock, the incarnation and the notes. */
+	/** Reads the clock, the incarnation and the metadata. */
 	StoredStatus read() throws SQLException;
 
 	/**
@@ -25,7 +25,7 @@ public interface StatusTables {
 
 	/**
 	 * Returns whether a session lasts beyond a time, or an instance is running that could
-	 * open such a session without leaving a note.
+	 * open such a session without writing the metadata.
 	 */
 	boolean hasSessionBeyond(Incarnation incarnation, long millis) throws SQLException;
 
@@ -38,8 +38,9 @@ public interface StatusTables {
 	}
 
 	/**
-	 * Reads the state with the roll and the entry of a beat. The tables may first prolong
-	 * what the beat would prolong, which saves an ordinary beat its write.
+	 * Reads the state with the membership view and the entry of a heartbeat. The tables
+	 * may first prolong what the heartbeat would prolong, which saves an ordinary
+	 * heartbeat its write.
 	 */
 	default StoredStatus heartbeat(Operation.Heartbeat heartbeat) throws SQLException {
 		throw new UnsupportedOperationException();
@@ -51,7 +52,7 @@ public interface StatusTables {
 	}
 
 	/**
-	 * Stores the roll together with an entry.
+	 * Stores the view together with an entry.
 	 * @return {@code false} if the conditions of the write are no longer met
 	 */
 	default boolean change(MembershipWrite write) throws SQLException {
@@ -59,8 +60,8 @@ public interface StatusTables {
 	}
 
 	/**
-	 * Returns whether a registered instance would take a seal for a loss. An idle
-	 * instance has no session by which it could be recognized.
+	 * Returns whether a registered instance would take a protocol flag for a loss. An
+	 * idle instance has no session by which it could be recognized.
 	 */
 	default boolean hasMembersOutsideRollCall() throws SQLException {
 		return false;

@@ -30,14 +30,14 @@ public record StoredNodeMetadata(long incarnation, String guards, long guardHeld
 		return FORMAT + " " + longestLeaseMillis + " ";
 	}
 
-	/** Returns the notes, or {@code null} if an older version has left them behind. */
+	/** Returns the metadata, or {@code null} if an older version has left it behind. */
 	@Nullable NodeMetadata in(Incarnation present) {
 		boolean counts = this.incarnation == present.startedAt()
 				&& this.guards.startsWith(guardsOf(present.longestLeaseMillis()));
 		return counts ? metadata() : null;
 	}
 
-	/** Returns the notes, or {@code null} if this version does not understand them. */
+	/** Returns the metadata, or {@code null} if this version does not understand it. */
 	public @Nullable NodeMetadata metadata() {
 		return LineCodec.read(this.guards + " " + this.flaggableFrom, (fields) -> {
 			if (!fields.next().equals(FORMAT)) {

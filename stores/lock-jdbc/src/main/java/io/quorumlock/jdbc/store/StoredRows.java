@@ -48,10 +48,10 @@ final class StoredRows {
 	}
 
 	/**
-	 * Combines the marks of the tables into one. Each table has its own mark, because
-	 * each can be emptied alone. A mark may be older than the incarnation, because
-	 * version 0.2 writes no marks. A seal is reported with the incarnation, and is not
-	 * part of the mark.
+	 * Combines the incarnation markers of the tables into one. Each table has its own
+	 * marker, because each can be emptied alone. A marker may be older than the
+	 * incarnation, because version 0.2 writes no markers. A protocol flag is reported
+	 * with the incarnation, and is not part of the marker.
 	 */
 	private static @Nullable IncarnationMarker readMarker(ResultSet row, long startedAt, ProtocolFlag protocolFlag)
 			throws SQLException {
@@ -94,7 +94,7 @@ final class StoredRows {
 	}
 
 	/**
-	 * Returns what a change writes, apart from the texts, in the order of
+	 * Returns what a change writes, apart from the values, in the order of
 	 * {@link NameBatches#COLUMNS}. The caller may add to the list.
 	 */
 	static List<@Nullable Object> values(NameChange change) {

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param nowMicros the clock of the database, in microseconds since the epoch
  * @param process the server that has answered
- * @param genuineMarker the mark that would be written now
+ * @param genuineMarker the incarnation marker that would be written now
  * @param sessions the session that asks, the one that owns the name and the next in the
  * queue, as far as they exist
  * @param waiterListens whether the instance of the next in the queue listens for
@@ -26,9 +26,9 @@ public record StoredState(long nowMicros, String process, @Nullable Incarnation 
 		Map<SessionId, SessionRecord> sessions, boolean waiterListens) {
 
 	/**
-	 * Returns this state with the newer text of each key, from the row or from a copy. A
-	 * newer text wins even if it has expired, so that the text that it has replaced does
-	 * not come back.
+	 * Returns this state with the newer value of each key, from the row or from a copy. A
+	 * newer value wins even if it has expired, so that the value that it has replaced
+	 * does not come back.
 	 */
 	public StoredState withCopy(Map<String, NameRecord.Value> copy) {
 		NameRecord row = this.name.record();

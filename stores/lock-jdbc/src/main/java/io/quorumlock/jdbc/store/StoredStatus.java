@@ -8,10 +8,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one statement has read about the node as a whole.
  *
- * @param row the row of the notes, if there is one
- * @param view the row of the roll, if there is one
- * @param entry the entry of the beating instance, which may no longer count
- * @param hasStrangers whether a living session is not on the roll
+ * @param row the row of the metadata, if there is one
+ * @param view the row of the view, if there is one
+ * @param entry the entry of the instance that has sent the heartbeat, which may no longer
+ * count
+ * @param hasStrangers whether a living session is outside the roll call
  * @param hasLegacyEntries whether an instance of version 0.4 has an entry
  */
 public record StoredStatus(StoredState state, @Nullable StoredNodeMetadata row, @Nullable StoredMembershipView view,
@@ -23,8 +24,8 @@ public record StoredStatus(StoredState state, @Nullable StoredNodeMetadata row, 
 	}
 
 	/**
-	 * Returns the notes that count. If the row of the node is lost, these are the last
-	 * notes that were written.
+	 * Returns the metadata that counts. If the row of the node is lost, this is the last
+	 * metadata that was written.
 	 */
 	@Nullable NodeMetadata metadata() {
 		if (this.row == null) {

@@ -6,7 +6,7 @@ import java.sql.SQLWarning;
 import java.sql.Statement;
 
 /**
- * Thrown if texts were saved, but a synchronous standby server has not confirmed them in
+ * Thrown if values were saved, but a synchronous standby server has not confirmed them in
  * time. A failover may lose them.
  */
 public final class UnconfirmedCommitException extends SQLException {
@@ -15,7 +15,7 @@ public final class UnconfirmedCommitException extends SQLException {
 	private static final long serialVersionUID = 1L;
 
 	private UnconfirmedCommitException(SQLWarning cause) {
-		super("the synchronous standby has not confirmed the save in time, so the text may not be saved, or a "
+		super("the synchronous standby has not confirmed the save in time, so the value may not be saved, or a "
 				+ "failover may lose it. Restore the standby soon, because this instance otherwise loses its "
 				+ "locks", cause);
 	}

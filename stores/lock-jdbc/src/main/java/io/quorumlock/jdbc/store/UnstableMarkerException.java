@@ -4,8 +4,8 @@ import java.io.Serial;
 import java.sql.SQLException;
 
 /**
- * Thrown if the marks of a new incarnation look like a copy as soon as they are written.
- * Each operation would otherwise begin yet another incarnation.
+ * Thrown if new incarnation markers look like a copy as soon as they are written. Each
+ * operation would otherwise begin yet another incarnation.
  */
 public final class UnstableMarkerException extends SQLException {
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import io.quorumlock.node.Operation;
 
 /**
- * The texts that one lease saves with a name in one step.
+ * The values that one lease saves with a name in one step.
  *
  * @param savedValues the latest save of each key
  */

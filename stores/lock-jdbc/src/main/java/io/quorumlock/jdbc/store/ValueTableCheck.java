@@ -7,7 +7,7 @@ import java.util.regex.Matcher;
 
 /**
  * Finds out whether a connection can use the table of {@link LoggedValues}. Locks and
- * texts also work without it.
+ * saved values also work without it.
  */
 public final class ValueTableCheck {
 
@@ -65,7 +65,7 @@ public final class ValueTableCheck {
 		return this.state;
 	}
 
-	/** Returns the result of the last look. Any thread may call this method. */
+	/** Returns the result of the last check. Any thread may call this method. */
 	public State state() {
 		return this.state;
 	}

@@ -11,7 +11,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.worker.PendingOperation;
 
 /**
- * Refuses the requests for texts while somebody has locked the table of
+ * Refuses the requests for saved values while somebody has locked the table of
  * {@link LoggedValues} or their rows in it, so that the other requests of a batch go on.
  * Like {@link LockedRows}, it lets an instance wait only once.
  */
@@ -28,7 +28,7 @@ public final class ValueTableLock {
 
 	private final Answer refusal;
 
-	/** The names whose rows were locked at the last look, as they are stored. */
+	/** The names whose rows were locked at the last check, as they are stored. */
 	private final Set<String> known = new HashSet<>();
 
 	ValueTableLock(SqlRunner runner, ValueTableCheck table) {

@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rows with which a writer enters the {@link Fence}: that of the lock itself, which
- * orders the writers, and those of all seats, which order it against the readers. Each
- * row follows the rules of a plain lock, with a token of its own.
+ * orders the writers, and those of all reader slots, which order it against the readers.
+ * Each row follows the rules of a plain lock, with a token of its own.
  * <p>
  * One statement raises all rows, or locks them if the lease has raised them before. Only
  * H2 gets a statement for each row. Every statement locks the rows in the same order, so

@@ -5,19 +5,21 @@
  * The column {@code fence} of {@code lock_name} is the highest token of a name, and
  * {@code fence_kept_until} says how long that token is kept. Neither has anything to do
  * with the fence table {@code lock_fence}, which {@link Fence} uses for the transactions
- * of the application.
+ * of the application. In the names of the column {@code texts} and the table
+ * {@code lock_text}, "text" stands for a saved value.
  * <p>
  * An <em>incarnation</em> is the period since the database last may have lost data. Row 1
- * of {@code lock_node} describes it. Its <em>marks</em> are the rows with an empty key in
- * {@code lock_name} and {@code lock_session}. They record where they were written, so a
- * table that was emptied, restored or replicated has no genuine mark. The marks reuse the
- * ordinary columns: in the mark of {@code lock_name}, for example, {@code fence} is the
- * start of the incarnation.
+ * of {@code lock_node} describes it. Its <em>incarnation markers</em> are the rows with
+ * an empty key in {@code lock_name} and {@code lock_session}. They record where they were
+ * written, so a table that was emptied, restored or replicated has no genuine marker. The
+ * markers reuse the ordinary columns: in the marker of {@code lock_name}, for example,
+ * {@code fence} is the start of the incarnation.
  * <p>
  * The rows of {@code lock_session} whose ids begin with {@code @} or {@code e.} are no
- * sessions. They hold the node's notes ({@link StoredNodeMetadata}), the bookmark of the
- * cleanup ({@link BookmarkRow}), and the roll with its entries ({@link MembershipRows}).
- * {@link ProtocolFlagColumn} describes how row 1 of {@code lock_node} stores the seal.
+ * sessions. They hold the node's metadata ({@link StoredNodeMetadata}), the bookmark of
+ * the cleanup ({@link BookmarkRow}), and the membership view with its entries
+ * ({@link MembershipRows}). {@link ProtocolFlagColumn} describes how row 1 of
+ * {@code lock_node} stores the flag.
  */
 @NullMarked
 package io.quorumlock.jdbc.store;

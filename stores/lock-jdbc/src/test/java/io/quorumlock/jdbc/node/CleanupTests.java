@@ -183,7 +183,7 @@ class CleanupTests {
 				IntStream.range(0, count).mapToObj((i) -> "('gone" + i + "', 'a', 1, 'a', 1, 1)").toList());
 	}
 
-	/** Adds names with a saved text, which are unused from the given time on. */
+	/** Adds names with a saved value, which are unused from the given time on. */
 	private void addNames(String prefix, int count, long keptUntil) throws SQLException {
 		insert("lock_name (name, fence, fence_kept_until, queue_kept_until, texts, kept_until, version)",
 				IntStream.range(100_000, 100_000 + count)

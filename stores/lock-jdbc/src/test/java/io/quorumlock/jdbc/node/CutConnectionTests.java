@@ -103,7 +103,7 @@ class CutConnectionTests {
 			try (QuorumLockManager manager = Managers.connect(own.dataSource())) {
 				manager.acquire(LeaseRequest.of("report")).close();
 			}
-			// The roll and the notes belong to the store
+			// The view and the metadata belong to the store
 			assertThat(own.query("select id from lock_session where id <> ''")).containsExactlyInAnyOrder("@roll",
 					"@notes");
 			assertThat(own.query("select name from lock_name where holder is not null")).isEmpty();

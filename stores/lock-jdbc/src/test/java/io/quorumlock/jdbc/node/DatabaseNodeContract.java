@@ -210,7 +210,7 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 			return DatabaseNodeContract.this.heard();
 		}
 
-		/** Version 0.3 raises both rows, and leaves the notes as they are. */
+		/** Version 0.3 raises both rows, and leaves the metadata as it is. */
 		@Test
 		void guardThatAnOlderVersionHasRaisedIsHeldForItsOwnTime() {
 			guard(100);

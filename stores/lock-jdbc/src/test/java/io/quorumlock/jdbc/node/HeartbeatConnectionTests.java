@@ -30,7 +30,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** What beats cost, and how the two connections of a node get back to a database. */
+/** What heartbeats cost, and how the two connections of a node get back to a database. */
 class HeartbeatConnectionTests {
 
 	private static final long GUARD = TestTimeouts.LEASE_TIME.toMillis();
@@ -55,7 +55,7 @@ class HeartbeatConnectionTests {
 	void idleHeartbeatTakesTwoStatementsInOneRoundTrip() {
 		try (DatabaseClient client = recordedClient()) {
 			client.answers(heartbeat(), heartbeat("bob"), heartbeat());
-			Scenario.repeatUntil("the database answers a beat within a second", () -> {
+			Scenario.repeatUntil("the database answers a heartbeat within a second", () -> {
 				// Nothing is held for long enough any more, as after a pause
 				this.database.execute("update lock_session set connection_number = 1 where id = '@notes'");
 				this.database
@@ -69,7 +69,7 @@ class HeartbeatConnectionTests {
 			assertThat(this.statements.executed().get(0).split(";")).extracting((each) -> each.strip().split("\\s")[0])
 				.containsExactly("begin", "with", "commit", "select");
 			assertThat(this.database.query("select 1 from lock_session where id = '@notes' and connection_number = 1"))
-				.as("notes that were not prolonged")
+				.as("metadata that was not prolonged")
 				.isEmpty();
 		}
 	}

@@ -22,7 +22,8 @@ import org.mariadb.jdbc.MariaDbDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the console's look at the instances does not cost the connection for locks.
+ * Tests that the console's query for the instances does not cost the connection for
+ * locks.
  */
 class InstanceListingTests {
 

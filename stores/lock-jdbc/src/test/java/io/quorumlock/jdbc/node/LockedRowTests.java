@@ -123,7 +123,7 @@ class LockedRowTests {
 				.mapToObj((i) -> new Operation.Release(SESSION, i, "locked"))
 				.toArray(Operation[]::new);
 			assertThat(client.answers(owed)).containsOnly(LockedRows.REFUSAL);
-			assertThat(statements.executed()).as("one look serves all").hasSizeLessThan(10);
+			assertThat(statements.executed()).as("one check serves all").hasSizeLessThan(10);
 
 			client.node.ask((connection) -> connection.purge("")).toCompletableFuture().join();
 			colleague.rollback();
@@ -138,7 +138,7 @@ class LockedRowTests {
 			statement.execute("delete from lock_name where name = 'm-deleted'");
 			othersGoOn(client, statements, "first", 50);
 			othersGoOn(client, statements, "second", 10);
-			assertThat(statements.failures()).as("only the look at the insert fails, and that does not wait")
+			assertThat(statements.failures()).as("only the check of the insert fails, and that does not wait")
 				.hasSize(1);
 			colleague.rollback();
 			assertThat(client.answers(acquire(1, "m-inserted"), new Operation.Release(SESSION, 1, "m-changed")))

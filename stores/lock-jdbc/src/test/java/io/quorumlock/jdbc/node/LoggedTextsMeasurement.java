@@ -20,7 +20,7 @@ import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 
 /**
- * Prints what the logged copy of the texts costs. Short rounds alternate between tables
+ * Prints what the logged copy of the values costs. Short rounds alternate between tables
  * with and without it, on one server that waits for its disk.
  */
 @RealTime

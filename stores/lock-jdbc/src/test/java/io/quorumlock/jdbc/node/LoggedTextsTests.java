@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The two copies of the saved texts on PostgreSQL. A store that has not looked for the
+ * The two copies of the saved values on PostgreSQL. A store that has not looked for the
  * logged table stands for version 0.4.
  */
 class LoggedTextsTests extends TimedPostgres {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Saves also work on a server that refuses to edit the texts in one statement. */
+/** Saves also work on a server that refuses to edit the values in one statement. */
 @Installed("mysqld")
 @Tag("gate")
 class MySqlSaveTests {

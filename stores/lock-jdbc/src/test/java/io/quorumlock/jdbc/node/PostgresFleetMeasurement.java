@@ -31,7 +31,7 @@ class PostgresFleetMeasurement {
 	/** Everything that an idle instance does is repeated within this time. */
 	private static final Duration PERIOD = Duration.ofMinutes(1);
 
-	/** All instances have taken the next roll well within this time after a start. */
+	/** All instances have taken the next view well within this time after a start. */
 	private static final Duration START = Duration.ofSeconds(5);
 
 	private static final int STARTS = 5;

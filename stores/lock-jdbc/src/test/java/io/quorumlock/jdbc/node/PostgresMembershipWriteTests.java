@@ -27,14 +27,14 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The conditions of the statement that stores the roll, which the simulation only
+ * The conditions of the statement that stores the view, which the simulation only
  * imitates. Each test lets something happen between a read and its write.
  */
 class PostgresMembershipWriteTests extends TimedPostgres {
 
 	private SqlLeaseTables tables;
 
-	/** Leaves a current roll of three, which only Cy has taken. */
+	/** Leaves a current view of three, which only Cy has taken. */
 	@BeforeEach
 	void sendHeartbeat() throws SQLException {
 		database.empty();

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * How PostgreSQL stores the seal, the entries and the notes, on a clock that stands
+ * How PostgreSQL stores the flag, the entries and the metadata, on a clock that stands
  * still.
  */
 class PostgresProtocolFlagTests extends TimedPostgres {
@@ -38,7 +38,7 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 
 	private SqlLeaseTables tables;
 
-	/** Leaves a node in quarantine that has not been sealed yet. */
+	/** Leaves a node in quarantine that has not been flagged yet. */
 	@BeforeEach
 	void restart() throws SQLException {
 		database.empty();
@@ -84,7 +84,7 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 		assertThat(incarnation().votesFrom()).isEqualTo(read.votesFrom());
 	}
 
-	/** Only the row of the node is copied, so no other mark gives the copy away. */
+	/** Only the row of the node is copied, so no other marker gives the copy away. */
 	@ParameterizedTest
 	@EnumSource(names = { "SET", "ENDED_EARLY" })
 	void copyIsNoticedUnderAFlag(ProtocolFlag protocolFlag) throws SQLException {
@@ -188,7 +188,7 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 	}
 
 	@ParameterizedTest
-	@EnumSource(names = { "FORMERLY_SET", "FORMERLY_ENDED_EARLY" })
+	@EnumSource(names = { "LEGACY_SET", "LEGACY_ENDED_EARLY" })
 	void flagOfVersion04StaysInPlaceForADay(ProtocolFlag protocolFlag) throws SQLException {
 		Incarnation before = incarnation();
 		ReleasedStatements.flagAsVersion04(database.connection(), protocolFlag.hasEndedEarly());
@@ -225,7 +225,9 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 		assertThat(heartbeat(this.tables, "ann").offer()).isEqualTo(Answer.Offer.VIEW);
 	}
 
-	/** An instance that is not on the roll may be registered in the locked table. */
+	/**
+	 * An instance that is outside the roll call may be registered in the locked table.
+	 */
 	@Test
 	void flagWaitsWhileTheInstancesAreLocked() throws SQLException {
 		this.tables.limitWaits(true);

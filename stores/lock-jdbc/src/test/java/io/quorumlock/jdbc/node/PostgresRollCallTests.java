@@ -34,16 +34,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The roll call of real instances on PostgreSQL. The restart guard is an hour, so any
- * grant after a loss proves a lift. A scenario starts anew if the machine was so slow
- * that the rolls have run out.
+ * grant after a loss proves an early end. A scenario starts anew if the machine was so
+ * slow that the views have run out.
  */
 @RealTime
 class PostgresRollCallTests {
 
-	/** Leaves enough time for a lift, which is due after two seconds. */
+	/** Leaves enough time for an early end, which is due after two seconds. */
 	private static final Duration EARLY_END = Duration.ofSeconds(4);
 
-	/** After this time, a roll may have run out. */
+	/** After this time, a view may have run out. */
 	private static final Duration VIEW = Duration.ofSeconds(20);
 
 	private static final LeaseRequest JOB = LeaseRequest.of("job");
@@ -71,7 +71,7 @@ class PostgresRollCallTests {
 
 	@Test
 	void crashIsOverAfterARollCall() {
-		Scenario.repeatUntil("the server is back before the rolls run out", () -> {
+		Scenario.repeatUntil("the server is back before the views run out", () -> {
 			newStore();
 			try (QuorumLockManager other = connect("other");
 					QuorumLockManager holder = connect("holder");
@@ -86,7 +86,7 @@ class PostgresRollCallTests {
 	/** The tables are logged. The standby knows neither the holder nor its lock. */
 	@Test
 	void promotionOfALaggingStandbyIsOverAfterARollCall() {
-		Scenario.repeatUntil("the standby takes over before the rolls run out", () -> {
+		Scenario.repeatUntil("the standby takes over before the views run out", () -> {
 			newStore();
 			server.execute(Schema.script(Dialect.POSTGRESQL, this.prefix).replace("unlogged ", ""));
 			try (QuorumLockManager other = connect("other")) {
@@ -106,7 +106,7 @@ class PostgresRollCallTests {
 
 	@Test
 	void instanceThatIsCutOffPreventsTheEarlyEndUntilItIsBack() {
-		Scenario.repeatUntil("the loss is noticed before the rolls run out", () -> {
+		Scenario.repeatUntil("the loss is noticed before the views run out", () -> {
 			newStore();
 			try (QuorumLockManager other = connect("other");
 					QuorumLockManager holder = connect("absent");
@@ -174,10 +174,10 @@ class PostgresRollCallTests {
 			NodeHealth health = health(manager);
 			return health.up() && !health.voting();
 		});
-		assertThat(within(EARLY_END, () -> health(manager).voting())).as("a lift").isFalse();
+		assertThat(within(EARLY_END, () -> health(manager).voting())).as("an early end").isFalse();
 	}
 
-	/** Returns {@code false} if no lift has come in time. The holder stays idle. */
+	/** Returns {@code false} if no early end has come in time. The holder stays idle. */
 	private static boolean hasEndedEarlyAndIsExclusive(QuorumLockManager other, Lease held)
 			throws InterruptedException {
 		if (!within(VIEW, () -> health(other).voting()) || !held.isHeld()) {

@@ -74,7 +74,7 @@ enum ReleasedStatements {
 				votesFrom, 2 * guardMillis, startedAt, votesFrom, guardMillis);
 	}
 
-	/** Seals an unsealed node as version 0.4 does. */
+	/** Flags an unflagged node as version 0.4 does. */
 	static void flagAsVersion04(Connection connection, boolean hasEndedEarly) throws SQLException {
 		update(connection,
 				"update lock_node set votes_from = votes_from + 1, "

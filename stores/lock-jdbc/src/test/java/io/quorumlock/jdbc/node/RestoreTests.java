@@ -232,7 +232,7 @@ class RestoreTests {
 	void valuesThatAreDroppedInAConsoleCostNoLock() throws SQLException {
 		try (Connection ignored = Databases.dataSource(this.database.url() + "&ApplicationName=psql").getConnection()) {
 			this.database.execute("drop table lock_text");
-			Await.until("texts can be read", () -> this.client.run(new Operation.QueryValue("job", "page")),
+			Await.until("values can be read", () -> this.client.run(new Operation.QueryValue("job", "page")),
 					BatchResult.Answered.class::isInstance);
 			assertThat(this.client.answers(new Operation.Renew(ANN, LONG))).containsExactly(new Answer.Ok());
 		}

@@ -201,7 +201,7 @@ class RoundTripTests {
 		expect("the reads of a run", reads, Answer.Saved.class, 1, 1, 1);
 		expect("the start of a run", saves("job0", 9, "a", "A", "a-b", ODD), Answer.Ok.class, 1, 1, 2);
 		SavedValue history = new SavedValue(this.token, 0, "a run\n".repeat(SavedValue.MAX_RUNS_BYTES / 6));
-		expect("long texts", Stream.of("b", "c", "d")
+		expect("long values", Stream.of("b", "c", "d")
 			.<Operation>map(
 					(key) -> new Operation.SaveValue(ANN, 1, "job0", key, history, TestTimeouts.LEASE_TIME.toMillis()))
 			.toList(), Answer.Ok.class, 1, 1, 2);

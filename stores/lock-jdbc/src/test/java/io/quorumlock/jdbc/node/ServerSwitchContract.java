@@ -154,7 +154,7 @@ abstract class ServerSwitchContract extends MarkerContract {
 			return this.value;
 		}
 
-		/** No stall can come between the look at the lease and the write. */
+		/** No stall can come between the check of the lease and the write. */
 		synchronized void writeIfHeld(Lease lease, long next) {
 			if (lease.isHeld()) {
 				this.value = next;

@@ -220,7 +220,7 @@ class TableLockTests {
 			.containsExactly(new Answer.Ok(), new Answer.Granted());
 	}
 
-	/** A grant with a lower token than a text would have its saves ignored. */
+	/** A grant with a lower token than a value would have its saves ignored. */
 	@Test
 	void firstSessionAfterALossWaitsForTheValues() throws SQLException {
 		start(postgres().dataSource());

@@ -21,7 +21,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** How the tables of version 0.4 get the table of logged texts. */
+/** How the tables of version 0.4 get the table of logged values. */
 class TextTableTests {
 
 	private static final SessionId ANN = new SessionId("ann");
@@ -99,7 +99,7 @@ class TextTableTests {
 			if (cleanupNoticesFirst) {
 				cleanUp(client);
 			}
-			Await.until("texts can be read", () -> client.run(new Operation.QueryValue("job", "page")),
+			Await.until("values can be read", () -> client.run(new Operation.QueryValue("job", "page")),
 					BatchResult.Answered.class::isInstance);
 			assertToldOnce("grant this user");
 			cleanUp(client);

@@ -63,7 +63,10 @@ final class CollectionCheck {
 		return found.getDocument("info").getBinary("uuid").asUuid().toString();
 	}
 
-	/** Several shards neither read nor write in an order that ends with the mark. */
+	/**
+	 * Several shards neither read nor write in an order that ends with the incarnation
+	 * marker.
+	 */
 	private void requireUnsharded() {
 		BsonDocument statistics = this.database.runCommand(this.session,
 				new BsonDocument("collStats", new BsonString(name())), BsonDocument.class);

@@ -18,11 +18,11 @@ import org.bson.BsonString;
 import org.bson.BsonValue;
 
 /**
- * One {@code update} command that writes names and then confirms the mark. It needs
- * MongoDB 6.0.
+ * One {@code update} command that writes names and then confirms the incarnation marker.
+ * It needs MongoDB 6.0.
  * <p>
  * The server compares the UUID of the collection for each statement, and the last
- * statement matches the mark without changing it. The statements run in order. None of
+ * statement matches the marker without changing it. The statements run in order. None of
  * them fails if its record has changed, so a conflict does not hold up the others.
  */
 final class ConfirmingUpdate {
@@ -90,7 +90,7 @@ final class ConfirmingUpdate {
 		return versions;
 	}
 
-	/** Returns whether each statement has found its record, including the mark. */
+	/** Returns whether each statement has found its record, including the marker. */
 	boolean confirmsMarker(BsonDocument answer) {
 		// An insert is counted whether it was made or has found its record
 		return answer.getNumber("n").intValue() == this.writes.size() + 1;

@@ -28,8 +28,9 @@ import org.bson.BsonInt32;
 import org.bson.BsonObjectId;
 
 /**
- * The client that only locks use, so that a full pool of the application cannot delay a
- * renewal. It also tells what the driver knows about the servers. Thread-safe.
+ * The dedicated client, which only locks use, so that a full pool of the application
+ * cannot delay a renewal. It also tells what the driver knows about the servers.
+ * Thread-safe.
  */
 final class DedicatedClient {
 

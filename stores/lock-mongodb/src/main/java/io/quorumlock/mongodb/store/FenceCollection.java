@@ -24,7 +24,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Finds out whose the collection with the name of the fence collection is, and sets it up
- * only if it is the library's. The collection has no mark, so its contents decide.
+ * only if it is the library's. The collection has no incarnation marker, so its contents
+ * decide.
  */
 final class FenceCollection {
 

@@ -21,7 +21,7 @@ import org.bson.BsonObjectId;
  */
 final class MongoMessages {
 
-	/** How long a collection of the application is left without another look. */
+	/** How long a collection of the application is left without another check. */
 	private static final long FOREIGN_NANOS = TimeUnit.SECONDS.toNanos(30);
 
 	/** How long the server waits for a message, and so how late a close is noticed. */
@@ -89,7 +89,7 @@ final class MongoMessages {
 
 	/**
 	 * Passes on new messages until the client is closed, the server fails or steps down,
-	 * a collection is dropped, or the mark disappears.
+	 * a collection is dropped, or the incarnation marker disappears.
 	 * @throws MongoException if listening could not start
 	 */
 	void listen(Runnable started, Consumer<String> listener) {

@@ -29,7 +29,10 @@ public final class MongoRecords implements RecordStore {
 
 	private static final Logger logger = LoggerFactory.getLogger(MongoRecords.class);
 
-	/** Room for the names of a whole group of operations, their sessions and the mark. */
+	/**
+	 * Room for the names of a whole group of operations, their sessions and the
+	 * incarnation marker.
+	 */
 	private static final int MAX_KEYS = WorkerNode.MAX_OPERATIONS + 64;
 
 	/**

@@ -70,7 +70,7 @@ final class RecordCollection {
 
 	private static final Bson ASCENDING = BsonDocument.parse("{_id: 1}");
 
-	/** A query is no snapshot, so it must come to the mark last. */
+	/** A query is no snapshot, so it must come to the incarnation marker last. */
 	private static final Bson MARKER_LAST = BsonDocument.parse("{_id: -1}");
 
 	private static final Bson WITHOUT_TIME = BsonDocument.parse("{v: 1, t: 1}");
@@ -194,7 +194,7 @@ final class RecordCollection {
 		this.origin = this.check.uuid();
 	}
 
-	/** Writes names, and confirms the mark in the same command if the server can. */
+	/** Writes names, and confirms the marker in the same command if the server can. */
 	Written writeAndConfirm(List<Write> all, List<String> thenRead, ExpectedMarker marker) {
 		if (!this.confirmsInOneCommand || marker.origin().isEmpty()) {
 			return write(all, thenRead);
@@ -229,7 +229,7 @@ final class RecordCollection {
 		// With the deletions last, each other write has the index of its statement
 		List<Write> all = writes.stream().sorted(Comparator.comparing((each) -> each.text() == null)).toList();
 		if (all.stream().anyMatch((each) -> each.version() == null && each.key().equals(RecordStore.MARKER))) {
-			// The mark is the first record, and makes the collection that of the locks
+			// The marker is the first record, and makes the collection that of the locks
 			this.check.requireOwn();
 		}
 		String version = nextVersion();

@@ -27,7 +27,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Installed("mongod")
 class MongoMarkerTests extends MarkerContract {
 
-	/** Longer than an instance relies on its last look at the collection. */
+	/** Longer than an instance relies on its last check of the collection. */
 	private static final Duration A_WHILE = Duration.ofMillis(150);
 
 	private static MongoServer server;

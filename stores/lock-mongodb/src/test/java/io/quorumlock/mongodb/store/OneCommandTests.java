@@ -27,7 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Tests the command that writes names and confirms the mark, on a single server. */
+/** Tests the command that writes names and confirms the marker, on a single server. */
 @Installed("mongod")
 class OneCommandTests {
 

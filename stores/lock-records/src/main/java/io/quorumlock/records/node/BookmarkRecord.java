@@ -44,7 +44,10 @@ final class BookmarkRecord {
 		return this.store.read(List.of(RecordKeys.BOOKMARK, RecordStore.MARKER));
 	}
 
-	/** Writes nothing without the mark, which has to be the first record of a store. */
+	/**
+	 * Writes nothing without the incarnation marker, which has to be the first record of
+	 * a store.
+	 */
 	private boolean write(String next, Duration claim, Reading reading) {
 		Stored former = reading.records().get(RecordKeys.BOOKMARK);
 		Write write = new Write(RecordKeys.BOOKMARK, (former != null) ? former.version() : null,

@@ -16,25 +16,25 @@ import io.quorumlock.records.node.RecordStore.Written;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the mark in each reading, and begins a new incarnation if the store may have
- * lost records.
+ * Checks the incarnation marker in each reading, and begins a new incarnation if the
+ * store may have lost records.
  */
 final class MarkerCheck {
 
 	/**
-	 * How long an instance waits before it takes a store without a mark for new. Running
-	 * instances notice within this time that the store was emptied, and write a mark with
-	 * a quarantine.
+	 * How long an instance waits before it takes a store without a marker for new.
+	 * Running instances notice within this time that the store was emptied, and write a
+	 * marker with a quarantine.
 	 */
 	static final Duration PROBATION = Duration.ofSeconds(2);
 
 	/**
-	 * How long a reading of the mark vouches for writes that follow it. Dropping records
-	 * and restoring them takes far longer.
+	 * How long a reading of the marker vouches for writes that follow it. Dropping
+	 * records and restoring them takes far longer.
 	 */
 	static final Duration FRESH = Duration.ofMillis(50);
 
-	/** How far a clock may be behind the mark before it counts as set back. */
+	/** How far a clock may be behind the marker before it counts as set back. */
 	private static final long CLOCK_SET_MICROS = 1_000_000;
 
 	private final RecordStore store;
@@ -49,10 +49,10 @@ final class MarkerCheck {
 
 	private final QuarantineTimer timer;
 
-	/** The last valid mark, or {@code null} if this instance has never seen one. */
+	/** The last valid marker, or {@code null} if this instance has never seen one. */
 	private @Nullable ObservedMarker last;
 
-	/** Whether nothing has cast doubt on the last mark. */
+	/** Whether nothing has cast doubt on the last marker. */
 	private boolean isTrusted;
 
 	private long askedAtNanos;
@@ -72,9 +72,9 @@ final class MarkerCheck {
 	}
 
 	/**
-	 * Checks the mark in a reading that has just arrived.
+	 * Checks the marker in a reading that has just arrived.
 	 * @param askedAt when the reading was requested
-	 * @return the mark, or {@code null} if it had to be written and must be read again
+	 * @return the marker, or {@code null} if it had to be written and must be read again
 	 */
 	@Nullable ObservedMarker check(Reading reading, long askedAt) {
 		this.isTrusted = false;
@@ -148,15 +148,15 @@ final class MarkerCheck {
 		return (marker.origin().isEmpty() || marker.origin().equals(origin)) ? null : QuarantineCause.RESTORED;
 	}
 
-	/** A restored mark may not know of a longer lease time that was told since. */
+	/** A restored marker may not know of a longer lease time that was told since. */
 	private long longestLease(Incarnation present) {
 		long known = (this.last != null) ? this.last.marker().incarnation().longestLeaseMillis() : 0;
 		return Math.max(present.longestLeaseMillis(), known);
 	}
 
 	/**
-	 * Returns whether a mark that nobody has used yet should get the time of the store's
-	 * clock. A store may be unable to tell its time while it has no records.
+	 * Returns whether a marker that nobody has used yet should get the time of the
+	 * store's clock. A store may be unable to tell its time while it has no records.
 	 */
 	private static boolean isDatedByAnInstance(StoredMarker marker, Reading reading) {
 		Clock told = reading.clock();
@@ -212,8 +212,8 @@ final class MarkerCheck {
 	}
 
 	/**
-	 * Returns the last mark with an estimate of the time, or {@code null} if the store is
-	 * not known to vote.
+	 * Returns the last marker with an estimate of the time, or {@code null} if the store
+	 * is not known to vote.
 	 */
 	@Nullable ObservedMarker guess() {
 		ObservedMarker observed = this.last;
@@ -225,13 +225,13 @@ final class MarkerCheck {
 	}
 
 	/**
-	 * Returns whether the mark was seen so recently that no restore can have followed.
+	 * Returns whether the marker was seen so recently that no restore can have followed.
 	 */
 	boolean isFresh() {
 		return this.isTrusted && this.stopwatch.nanos() - this.askedAtNanos < FRESH.toNanos();
 	}
 
-	/** Notes that this instance has changed the lease time in the mark. */
+	/** Notes that this instance has changed the lease time in the marker. */
 	void note(StoredMarker marker, String version) {
 		ObservedMarker former = this.last;
 		if (former != null && former.marker().incarnation().startedAt() == marker.incarnation().startedAt()) {

@@ -39,7 +39,7 @@ final class MessageReceiver {
 	private final Runnable onGap;
 
 	/**
-	 * Creates an inbox that does not listen yet.
+	 * Creates a receiver that does not listen yet.
 	 * @param onGap runs when listening begins and when it ends, on any thread
 	 */
 	MessageReceiver(RecordStore store, Timers thread, FailureLog failures, MessageRefusals refusals,

@@ -33,7 +33,7 @@ final class NameWrites {
 	/**
 	 * Writes names in one request.
 	 * @param writes the writes by their names
-	 * @param snapshot the view on which the writes were decided
+	 * @param snapshot the snapshot on which the writes were decided
 	 */
 	Written write(Map<String, Write> writes, RecordSnapshot snapshot, List<String> thenRead) {
 		List<Write> all = List.copyOf(writes.values());

@@ -3,9 +3,9 @@ package io.quorumlock.records.node;
 import io.quorumlock.records.node.RecordStore.Clock;
 
 /**
- * A valid mark, and a moment at which it was seen.
+ * A valid incarnation marker, and a moment at which it was observed.
  *
- * @param version the version of the mark's record
+ * @param version the version of the marker's record
  * @param nowMicros the time on which the rules decide. It differs from the clock where
  * another clock has begun the quarantine
  */

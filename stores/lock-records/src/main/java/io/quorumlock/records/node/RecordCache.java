@@ -10,14 +10,14 @@ import io.quorumlock.records.node.RecordStore.Write;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records that this instance has last seen. They may be out of date, so they only
- * serve to guess what a conditional write will find.
+ * A cache of the records that this instance has last seen. They may be out of date, so
+ * they only serve to guess what a conditional write will find.
  */
 final class RecordCache {
 
 	private static final int MAX_NAMES = 8192;
 
-	/** The longest text that is remembered. Longer ones contain saved texts. */
+	/** The longest text of a record that is cached. Longer ones contain saved values. */
 	private static final int MAX_TEXT_LENGTH = 512;
 
 	/** Stands for a record that exists, but is too large to remember. */

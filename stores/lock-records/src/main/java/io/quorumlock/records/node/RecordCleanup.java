@@ -23,9 +23,9 @@ final class RecordCleanup {
 	}
 
 	/**
-	 * Looks at all sessions, and deletes those that have expired. An instance with
-	 * another clock needs this look: it would otherwise see a dead holder for the first
-	 * time when it wants the lock, and would have to take it for alive.
+	 * Checks all sessions, and deletes those that have expired. An instance with another
+	 * clock needs this check: it would otherwise see a dead holder for the first time
+	 * when it wants the lock, and would have to take it for alive.
 	 * @return the incarnation of the store
 	 */
 	long sweep() {

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import io.quorumlock.node.StoredFormat;
 
 /**
- * The text of a record: the format {@code v1}, followed by fields with single spaces
- * between them. Strings are URL-encoded, so that the text is ASCII.
+ * Encodes and decodes the text of a record: the format {@code v1}, followed by fields
+ * with single spaces between them. Strings are URL-encoded, so that the text is ASCII.
  */
 final class RecordCodec {
 

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A voting node on a {@link RecordStore}. {@link WorkerNode} sends its requests and
- * reconnects it; this class adds the messages and the regular look at all sessions.
+ * reconnects it; this class adds the messages and the regular check of all sessions.
  */
 public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 
-	/** The time between two looks at all sessions. */
+	/** The time between two checks of all sessions. */
 	private static final Duration SWEEP_INTERVAL = Duration.ofSeconds(10);
 
 	private final RecordStore store;
@@ -41,7 +41,9 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 
 	private Timers.@Nullable Timer sweep;
 
-	/** The incarnation at the last check of the mark, or zero. Worker only. */
+	/**
+	 * The incarnation at the last check of the incarnation marker, or zero. Worker only.
+	 */
 	private long incarnation;
 
 	/**

@@ -26,8 +26,8 @@ import io.quorumlock.records.node.RecordStore.Write;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The records on which some decisions are based, together with the changes of the
- * decisions so far. All times are converted to one clock.
+ * A snapshot of the records on which some decisions are based, together with the changes
+ * of the decisions so far. All times are converted to one clock.
  * <p>
  * The session of an owner or a waiter is read when the rules ask for it, and so after the
  * name that mentions it.
@@ -44,7 +44,8 @@ final class RecordSnapshot implements NodeState {
 	private final Map<String, NameRecord> storedNames = new HashMap<>();
 
 	/**
-	 * The sessions that have been looked up, with their time left on this view's clock.
+	 * The sessions that have been looked up, with their time left on this snapshot's
+	 * clock.
 	 */
 	private final Map<SessionId, @Nullable SessionRecord> sessions = new LinkedHashMap<>();
 
@@ -203,7 +204,8 @@ final class RecordSnapshot implements NodeState {
 		});
 		long present = incarnation().startedAt();
 		if (this.sessions.values().stream().anyMatch((each) -> each != null && each.incarnation() != present)) {
-			// A listing has no mark, so the session may belong to a later incarnation
+			// A listing has no incarnation marker, so the session may belong to a later
+			// incarnation
 			this.isOutdated |= !this.records.read(List.of()).observed.hasIncarnationOf(this.observed);
 		}
 		return keys;
@@ -221,7 +223,7 @@ final class RecordSnapshot implements NodeState {
 		return true;
 	}
 
-	/** Applies a decision to this view, so that the next decision builds on it. */
+	/** Applies a decision to this snapshot, so that the next decision builds on it. */
 	void apply(Operation operation, NodeDecision decision) {
 		String name = operation.name();
 		SessionId id = operation.session();
@@ -236,7 +238,9 @@ final class RecordSnapshot implements NodeState {
 				Objects.requireNonNullElse(decision.metadata(), metadata()));
 	}
 
-	/** Returns whether the decisions have changed more of the mark than its notes. */
+	/**
+	 * Returns whether the decisions have changed more of the marker than its metadata.
+	 */
 	boolean hasChangedIncarnation() {
 		return !incarnation().equals(this.observed.marker().incarnation());
 	}
@@ -245,7 +249,9 @@ final class RecordSnapshot implements NodeState {
 		return this.changedNames;
 	}
 
-	/** Returns the writes of the mark and of the sessions that decisions have changed. */
+	/**
+	 * Returns the writes of the marker and of the sessions that decisions have changed.
+	 */
 	List<Write> writesOfMarkerAndSessions() {
 		List<Write> writes = new ArrayList<>();
 		if (!this.marker.equals(this.observed.marker())) {
@@ -285,7 +291,9 @@ final class RecordSnapshot implements NodeState {
 		return write(RecordKeys.of(name), new StoredName(name, record).text(nowMillis()));
 	}
 
-	/** Returns a write on the condition that the record is as this view has read it. */
+	/**
+	 * Returns a write on the condition that the record is as this snapshot has read it.
+	 */
 	Write write(String key, @Nullable String text) {
 		Stored record = this.stored.get(key);
 		return new Write(key, (record != null) ? record.version() : null, text);

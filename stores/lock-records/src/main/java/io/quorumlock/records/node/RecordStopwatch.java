@@ -47,8 +47,8 @@ final class RecordStopwatch {
 
 	/**
 	 * Returns the clock of a reading that has just arrived. If the store has no exact
-	 * clock, a clock of this instance stands in. That clock is never set: if it is far
-	 * from the store's rough time, a clock with another name replaces it.
+	 * clock, a clock of this instance takes its place. That clock is never set: if it is
+	 * far from the store's rough time, a clock with another name replaces it.
 	 */
 	Clock clockOf(Reading reading) {
 		Clock told = reading.clock();
@@ -101,7 +101,7 @@ final class RecordStopwatch {
 		return (nanos() - first.nanos()) / 1000;
 	}
 
-	/** Forgets all records except the mark and the given ones. */
+	/** Forgets all records except the incarnation marker and the given ones. */
 	void keepOnly(Set<String> keys) {
 		this.seen.keySet().removeIf((key) -> !key.equals(RecordStore.MARKER) && !keys.contains(key));
 	}

@@ -22,7 +22,9 @@ import org.jspecify.annotations.Nullable;
  */
 public interface RecordStore extends AutoCloseable {
 
-	/** The key of the mark, which proves that the store has lost no records. */
+	/**
+	 * The key of the incarnation marker, which proves that the store has lost no records.
+	 */
 	String MARKER = "a";
 
 	/** The most bytes that the keys and texts of one write have together. */
@@ -37,7 +39,7 @@ public interface RecordStore extends AutoCloseable {
 	/**
 	 * Reads records. The result must not be older than anything that this client has read
 	 * or written before, and must show nothing that a failover can take back. If it is no
-	 * snapshot, the mark has to be read last.
+	 * snapshot, the marker has to be read last.
 	 * @param keys at most {@link #maxKeys()} different keys, of which the last is
 	 * {@link #MARKER}
 	 */
@@ -59,8 +61,8 @@ public interface RecordStore extends AutoCloseable {
 
 	/**
 	 * Writes like {@link #write}. A store that cannot read in the same request may check
-	 * there, after the writes, that the mark is still as expected.
-	 * @param writes writes that delete nothing, and that leave the mark alone
+	 * there, after the writes, that the marker is still as expected.
+	 * @param writes writes that delete nothing, and that leave the marker alone
 	 * @see Written#isMarkerConfirmed()
 	 */
 	default Written writeAndConfirm(List<Write> writes, List<String> thenRead, ExpectedMarker marker) {
@@ -105,9 +107,9 @@ public interface RecordStore extends AutoCloseable {
 
 	/**
 	 * Returns whether something outside the records shows that they have been used. It is
-	 * asked when the mark is missing, to tell an emptied store from a new store. The
+	 * asked when the marker is missing, to tell an emptied store from a new store. The
 	 * evidence may be left by {@link #publish} or {@link #listen}, which are called only
-	 * after the mark was written.
+	 * after the marker was written.
 	 */
 	default boolean wasUsed() {
 		return false;
@@ -123,7 +125,7 @@ public interface RecordStore extends AutoCloseable {
 	/**
 	 * Passes on the texts that are published from now on. The method blocks until the
 	 * connection is lost or the store is closed. It should also return as soon as all
-	 * records were deleted, so that the caller checks the mark at once.
+	 * records were deleted, so that the caller checks the marker at once.
 	 * @param started runs once, as soon as no further text can be missed
 	 */
 	void listen(Runnable started, Consumer<String> listener);
@@ -144,10 +146,10 @@ public interface RecordStore extends AutoCloseable {
 	 * The result of a read.
 	 *
 	 * @param records the records that exist, by their keys
-	 * @param origin a value that stays the same as long as the store keeps the mark, and
-	 * that differs if the mark was copied or restored. It is empty if the store is known
-	 * to have gone back in time, until this client has written the mark. It is ignored if
-	 * the mark is missing
+	 * @param origin a value that stays the same as long as the store keeps the marker,
+	 * and that differs if the marker was copied or restored. It is empty if the store is
+	 * known to have gone back in time, until this client has written the marker. It is
+	 * ignored if the marker is missing
 	 * @param clock the time at which the store read the records, if it is known
 	 */
 	record Reading(Map<String, Stored> records, String origin, @Nullable Clock clock) {
@@ -208,7 +210,7 @@ public interface RecordStore extends AutoCloseable {
 	 * @param after the records of the refused writes and the records that the caller
 	 * wanted to read next, as they were during or after the writes. It is {@code null} if
 	 * the caller wanted none, or if reading them would have cost another request
-	 * @param isMarkerConfirmed whether the mark was found as expected after the writes
+	 * @param isMarkerConfirmed whether the marker was found as expected after the writes
 	 */
 	record Written(Map<String, String> versions, @Nullable Reading after, boolean isMarkerConfirmed) {
 
@@ -219,7 +221,7 @@ public interface RecordStore extends AutoCloseable {
 	}
 
 	/**
-	 * The mark under which writes were decided.
+	 * The marker under which writes were decided.
 	 *
 	 * @param origin the {@linkplain Reading#origin() origin} that was read with it
 	 */

@@ -22,11 +22,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One instance's access to a store, with all that the instance knows about it. It checks
- * the mark in each reading, and keeps requests within the limits of the store.
+ * the incarnation marker in each reading, and keeps requests within the limits of the
+ * store.
  */
 final class RecordStoreAccess {
 
-	/** How often the mark is read if it keeps changing. */
+	/** How often the marker is read if it keeps changing. */
 	private static final int MAX_TRIES = 20;
 
 	private final RecordStore store;
@@ -73,7 +74,7 @@ final class RecordStoreAccess {
 		return this.messages;
 	}
 
-	/** Reads records together with a valid mark. */
+	/** Reads records together with a valid marker. */
 	RecordSnapshot read(Collection<String> keys) {
 		for (int i = 0; i < MAX_TRIES; i++) {
 			long askedAt = this.stopwatch.nanos();
@@ -86,7 +87,9 @@ final class RecordStoreAccess {
 				"the store keeps losing its records; check that nothing else deletes or changes them", null);
 	}
 
-	/** Returns a view of a reading, or {@code null} if the mark had to be written. */
+	/**
+	 * Returns a snapshot of a reading, or {@code null} if the marker had to be written.
+	 */
 	@Nullable RecordSnapshot viewOf(Collection<String> keys, Reading reading, long askedAt) {
 		ObservedMarker observed = this.markerCheck.check(reading, askedAt);
 		if (observed == null) {

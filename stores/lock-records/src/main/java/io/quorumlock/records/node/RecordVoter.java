@@ -46,8 +46,9 @@ public final class RecordVoter {
 	}
 
 	/**
-	 * Opens the store, at the start and after each failure, and checks its mark. Only the
-	 * first time does it look at all sessions, because renewals may be waiting later.
+	 * Opens the store, at the start and after each failure, and checks its incarnation
+	 * marker. Only the first time does it check all sessions, because renewals may be
+	 * waiting later.
 	 * @return the incarnation of the store
 	 */
 	public long open() {
@@ -77,7 +78,7 @@ public final class RecordVoter {
 		Set<String> keys = new HashSet<>();
 		for (PendingOperation request : requests) {
 			Operation operation = request.operation();
-			// An operation adds up to two keys, and the mark is always read
+			// An operation adds up to two keys, and the marker is always read
 			if (needsOwnBatch(operation) || keys.size() + 3 > this.records.store().maxKeys()) {
 				finish(batch, keys, connection);
 			}
@@ -96,8 +97,9 @@ public final class RecordVoter {
 	}
 
 	/**
-	 * A round writes sessions before names, so a session must not be closed in the round
-	 * of its last operations. Listings and messages must follow what came before them.
+	 * A write batch writes sessions before names, so a session must not be closed in the
+	 * write batch of its last operations. Listings and messages must follow what came
+	 * before them.
 	 */
 	private static boolean needsOwnBatch(Operation operation) {
 		return operation instanceof Operation.Close || operation instanceof Operation.ListHeld
@@ -117,7 +119,7 @@ public final class RecordVoter {
 		return this.records.read(List.of()).incarnation().startedAt();
 	}
 
-	/** Looks at all sessions, and deletes those that have expired. */
+	/** Checks all sessions, and deletes those that have expired. */
 	public void sweep() {
 		this.cleanup.sweep();
 	}

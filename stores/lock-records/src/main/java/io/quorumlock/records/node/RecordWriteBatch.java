@@ -25,13 +25,14 @@ import io.quorumlock.records.node.RecordStore.Written;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers requests that share their reads and writes. Each attempt decides on a
- * {@link RecordSnapshot}, first writes the mark and the sessions, then writes the names,
- * and finally confirms the mark. Requests whose writes were refused are decided again.
+ * A write batch, which answers requests that share their reads and writes. Each attempt
+ * decides on a {@link RecordSnapshot}, first writes the incarnation marker and the
+ * sessions, then writes the names, and finally confirms the marker. Requests whose writes
+ * were refused are decided again.
  */
 final class RecordWriteBatch {
 
-	/** The largest record of a name. Only saved texts can make a record that large. */
+	/** The largest record of a name. Only saved values can make a record that large. */
 	static final int MAX_RECORD_BYTES = 512 * 1024;
 
 	/**
@@ -41,7 +42,8 @@ final class RecordWriteBatch {
 	private static final int TRIES_TO_ENQUEUE = 3;
 
 	/**
-	 * After this many attempts without an answer, the round ends if it has taken long.
+	 * After this many attempts without an answer, the write batch ends if it has taken
+	 * long.
 	 */
 	private static final int MIN_TRIES = 8;
 
@@ -105,8 +107,8 @@ final class RecordWriteBatch {
 	}
 
 	/**
-	 * Returns a view of what this instance remembers, or {@code null} if the records have
-	 * to be read. The view lacks the names that are likely to have changed.
+	 * Returns a snapshot of what this instance has cached, or {@code null} if the records
+	 * have to be read. The snapshot lacks the names that are likely to have changed.
 	 */
 	private @Nullable RecordSnapshot guess() {
 		ObservedMarker observed = this.records.markerCheck().guess();
@@ -146,9 +148,10 @@ final class RecordWriteBatch {
 
 	/**
 	 * Decides on the open requests, and answers those whose decisions were stored.
-	 * @param isGuess whether the view was remembered instead of read. A decision then
-	 * counts only if it changes its name, because only the write proves the guess
-	 * @return a view for the requests that are still open, if one has been read
+	 * @param isGuess whether the snapshot comes from the cache instead of the store. A
+	 * decision then counts only if it changes its name, because only the write proves the
+	 * guess
+	 * @return a snapshot for the requests that are still open, if one has been read
 	 */
 	private @Nullable RecordSnapshot attempt(RecordSnapshot snapshot, boolean isGuess) {
 		this.attempts++;
@@ -174,7 +177,7 @@ final class RecordWriteBatch {
 			if (operation instanceof Operation.SaveValue save && decision.name() != null
 					&& new StoredName(save.name(), decision.name()).text(snapshot.nowMillis())
 						.length() > MAX_RECORD_BYTES) {
-				return refusal("the texts that are saved with this lock would exceed 512 KiB; use fewer checkpoints, "
+				return refusal("the values that are saved with this lock would exceed 512 KiB; use fewer checkpoints, "
 						+ "or a shorter retention");
 			}
 			if (decision.answer() instanceof Answer.Taken && this.attempts > TRIES_TO_ENQUEUE) {
@@ -209,7 +212,8 @@ final class RecordWriteBatch {
 		if (expired.stream().anyMatch((write) -> made.contains(write.key()))) {
 			this.records.messages().add(new Message(Incarnation.CHANNEL, Incarnation.SESSION_EXPIRED));
 		}
-		// All renewals would contend for the notes, which the next renewal writes anyway
+		// All renewals would contend for the metadata, which the next renewal writes
+		// anyway
 		return writes.stream()
 			.allMatch((write) -> made.contains(write.key())
 					|| (write.key().equals(RecordStore.MARKER) && !snapshot.hasChangedIncarnation()));
@@ -277,8 +281,8 @@ final class RecordWriteBatch {
 	}
 
 	/**
-	 * Returns whether the mark has to be read again. Deleting records takes no time, so a
-	 * recent mark does not vouch for a record that was missing.
+	 * Returns whether the marker has to be read again. Deleting records takes no time, so
+	 * a recent marker does not vouch for a record that was missing.
 	 */
 	private boolean needsConfirmation(RecordSnapshot snapshot, Set<Write> writes) {
 		return !this.records.markerCheck().isFresh() || snapshot.hasSeenEndedSession()

@@ -7,17 +7,17 @@ import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeMetadata;
 
 /**
- * The record of the mark, which also holds the incarnation.
+ * The record of the incarnation marker, which also holds the incarnation.
  *
  * @param origin the {@linkplain RecordStore.Reading#origin() origin} that the store
- * reported for the mark. It is empty until the mark has been read back
+ * reported for the marker. It is empty until the marker has been read back
  * @param clock the name of the clock by which the incarnation began
  * @param isOpen whether an instance has seen the quarantine end, so that instances with
  * other clocks need not wait again
  */
 record StoredMarker(Incarnation incarnation, NodeMetadata metadata, String origin, String clock, boolean isOpen) {
 
-	/** Returns the mark with which an incarnation begins. */
+	/** Returns the marker with which an incarnation begins. */
 	static StoredMarker first(Incarnation incarnation, String clock) {
 		return new StoredMarker(incarnation, new NodeMetadata(0, 0, 0), "", clock, false);
 	}

@@ -42,7 +42,7 @@ record StoredName(String name, NameRecord record) {
 		});
 	}
 
-	/** Returns the text to store, without the saved texts whose retention has passed. */
+	/** Returns the text to store, without the saved values whose retention has passed. */
 	String text(long nowMillis) {
 		NameRecord.Grant grant = this.record.grant();
 		List<Object> fields = new ArrayList<>(List.of(RecordKeys.isPlain(this.name) ? "" : this.name,

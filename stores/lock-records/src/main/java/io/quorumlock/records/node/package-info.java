@@ -8,7 +8,7 @@
  * {@link io.quorumlock.node.NodeRules} decide on the records of some names and sessions,
  * and writes the results on the condition that the records are unchanged. If a write is
  * refused, it decides again. There is one record for each name, one for each session, and
- * one for the mark.
+ * one for the incarnation marker.
  * <p>
  * No write can depend on two records, so the order of the requests has to keep the locks
  * exclusive. Five rules do that:
@@ -21,11 +21,11 @@
  * <li><b>After a write without an answer, rewrite those names before any other name.</b>
  * Otherwise a late acquire could land behind its own release, and nobody would ever
  * release it ({@code NameWrites}).</li>
- * <li><b>After writing a name, confirm the mark.</b> The name may have been missing or
+ * <li><b>After writing a name, confirm the marker.</b> The name may have been missing or
  * unchanged only because the store was emptied or restored
  * ({@code RecordWriteBatch}).</li>
- * <li><b>Compare a time only with the clock that wrote it.</b> Sessions and the mark name
- * their clock. An instance with another clock waits until it has seen the record
+ * <li><b>Compare a time only with the clock that wrote it.</b> Sessions and the marker
+ * name their clock. An instance with another clock waits until it has seen the record
  * unchanged for its whole duration, unless that duration is surely over. No clock ends a
  * grant; only the end of its session does ({@code RecordSnapshot}, {@code MarkerCheck},
  * {@code RecordStopwatch}).</li>

@@ -40,12 +40,12 @@ class MemoryMarkerTests extends MarkerContract {
 		MemoryRecords records = records(100);
 		try (QuorumLockManager idle = connect(100, "idle")) {
 			records.wipe();
-			Await.until("the mark is back", () -> !records.read(List.of(RecordStore.MARKER)).records().isEmpty());
+			Await.until("the marker is back", () -> !records.read(List.of(RecordStore.MARKER)).records().isEmpty());
 			assertThat(ask(idle, LeaseRequest.of("job"))).isEqualTo(NodeVote.Vote.QUARANTINED);
 		}
 	}
 
-	/** Returns a store that has a mark already, which saves the probation. */
+	/** Returns a store that has a marker already, which saves the probation. */
 	private MemoryRecords records(int store) {
 		return this.stores.computeIfAbsent(store, (ignored) -> {
 			MemoryRecords records = new MemoryRecords();

@@ -42,7 +42,7 @@ class ReconnectTests {
 		}
 	}
 
-	/** Notes each request with the kind of its first record other than the mark. */
+	/** Notes each request with the kind of its first record other than the marker. */
 	private static final class FailingStore extends ForwardingStore {
 
 		private final List<String> requests = new CopyOnWriteArrayList<>();

@@ -40,7 +40,7 @@ public final class RecordAccess {
 				expiresAt);
 	}
 
-	/** Returns the incarnation of a mark under which instances grant locks, if any. */
+	/** Returns the incarnation of a marker under which instances grant locks, if any. */
 	public static Optional<Incarnation> voting(Reading reading) {
 		return Optional.ofNullable(reading.records().get(RecordStore.MARKER))
 			.map((stored) -> StoredMarker.of(stored.text()))

@@ -69,7 +69,7 @@ class RecordVoterTests {
 		this.a.beforeList(() -> fail("The sessions were listed"));
 		this.a.voter().open();
 		assertThat(this.a.run(new Operation.Renew(A, LEASE.toMillis()))).isEqualTo(new Answer.Ok());
-		assertThat(this.a.takeRequests()).as("the mark, and the two requests of the renewal").isEqualTo(3);
+		assertThat(this.a.takeRequests()).as("the marker, and the two requests of the renewal").isEqualTo(3);
 	}
 
 	@Test

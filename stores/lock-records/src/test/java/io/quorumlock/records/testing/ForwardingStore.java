@@ -10,7 +10,7 @@ import io.quorumlock.records.node.RecordStore;
 
 /**
  * A store that passes all calls on. Tests override the calls that they want to change.
- * All writes go through {@link #write}, so it confirms no mark unless a test adds that.
+ * All writes go through {@link #write}, so it confirms no marker unless a test adds that.
  */
 public class ForwardingStore implements RecordStore {
 
@@ -33,7 +33,7 @@ public class ForwardingStore implements RecordStore {
 		return all;
 	}
 
-	/** Deletes all records of a store, beginning with the mark. */
+	/** Deletes all records of a store, beginning with the marker. */
 	public static void empty(RecordStore store) {
 		for (String prefix : List.of(MARKER, "d", "i", "n", "q", "s", "t")) {
 			List<Write> writes = new ArrayList<>();

@@ -35,7 +35,7 @@ final class RecordSequences extends RandomSequencesContract implements SequenceN
 	@Override
 	protected SequenceNode fresh(Duration maxClockSkew, Duration fenceRetention) {
 		this.current = this.fixture.instance(new NodeRules(maxClockSkew, fenceRetention), Duration.ZERO);
-		// An instance that has seen no mark would take the emptied store for new
+		// An instance that has seen no marker would take the emptied store for new
 		this.current.voter().checkMarker();
 		this.current.voter().takeMessages();
 		wipe();

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public final class VirtualInstance {
 
-	/** Longer than the time for which a reading of the mark vouches for writes. */
+	/** Longer than the time for which a reading of the marker vouches for writes. */
 	public static final Duration A_MOMENT = Duration.ofMillis(51);
 
 	private final ManualTicker ticker = new ManualTicker();

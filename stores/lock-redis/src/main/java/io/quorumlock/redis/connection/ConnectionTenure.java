@@ -6,9 +6,9 @@ import java.util.concurrent.TimeUnit;
 import io.quorumlock.time.Ticker;
 
 /**
- * Records until when an instance could renew leases on one server. If its next connection
- * leads to another server, it tells that server, whose quarantine must not count from an
- * earlier time. Used on the engine's thread only.
+ * Records the tenure of a connection, which is until when an instance could renew leases
+ * on one server. If its next connection leads to another server, it tells that server,
+ * whose quarantine must not count from an earlier time. Used on the engine's thread only.
  */
 final class ConnectionTenure {
 

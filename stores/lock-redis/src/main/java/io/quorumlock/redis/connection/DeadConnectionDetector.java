@@ -38,7 +38,7 @@ final class DeadConnectionDetector {
 	}
 
 	/**
-	 * Creates a watch with both stages.
+	 * Creates a detector with both stages.
 	 * @param doubt how long the first answer after an idle period may take before the
 	 * connection is doubted. On a busy connection, this applies to the first answer in
 	 * each period of the limit

@@ -24,11 +24,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Watches one Sentinel at a time for the news that another server has become the primary.
- * After an orderly failover, the former primary keeps serving its connections until it is
- * demoted, so they do not reveal the change.
+ * Listens to one Sentinel at a time for the news that another server has become the
+ * primary. After an orderly failover, the former primary keeps serving its connections
+ * until it is demoted, so they do not reveal the change.
  * <p>
- * If a {@link SentinelConnection} fails, the watch tries the next Sentinel. It pauses
+ * If a {@link SentinelConnection} fails, the listener tries the next Sentinel. It pauses
  * after all have failed, and warns once if somebody has to act. Used on the engine's
  * thread only.
  */
@@ -186,7 +186,7 @@ final class SentinelFailoverListener implements SentinelConnection.Listener {
 		if (this.closed) {
 			return;
 		}
-		logger.debug("Cannot watch the Sentinel {} for a failover: {}", name(this.place), reason.reason());
+		logger.debug("Cannot listen to the Sentinel {} for a failover: {}", name(this.place), reason.reason());
 		this.problems.put(this.place, reason);
 		this.place = (this.place + 1) % this.sentinels.size();
 		if (this.problems.size() < this.sentinels.size()) {

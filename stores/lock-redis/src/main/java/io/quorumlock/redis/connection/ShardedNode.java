@@ -53,7 +53,7 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 	/**
 	 * Returns {@code false}. Each part has its own incarnation and would need its own
 	 * roll call, whereas the engine runs one for each node. The connections of the parts
-	 * do not take part either, so they never use a sealed part.
+	 * do not take part either, so they never use a flagged part.
 	 */
 	@Override
 	public boolean usesRollCall() {
@@ -157,7 +157,7 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 				return unanswered;
 			}
 			else if (partBatch.result instanceof Answer.NotSent notSent) {
-				// Another part may have run its share
+				// Another part may have run its part of the batch
 				boolean alone = partBatches.stream().allMatch((each) -> each.result instanceof Answer.NotSent);
 				return alone ? notSent : new Answer.Unanswered(notSent.reason());
 			}

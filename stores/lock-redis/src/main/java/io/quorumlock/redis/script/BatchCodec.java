@@ -53,8 +53,8 @@ public final class BatchCodec {
 	/**
 	 * Creates a codec for one node.
 	 * @param membersKey the key under which the instances of the namespace register, or
-	 * an empty string. The node is not sealed while one of them does not take part in the
-	 * roll call
+	 * an empty string. The node is not flagged while one of them does not take part in
+	 * the roll call
 	 */
 	public BatchCodec(RedisNodeSettings settings, String membersKey) {
 		this.usesRollCall = settings.callsRoll();
@@ -201,7 +201,7 @@ public final class BatchCodec {
 
 	/**
 	 * Parses one answer of the script, which is a letter followed by fields, separated by
-	 * spaces. The last field of {@code T} (a holder) and of {@code M} (a saved text) may
+	 * spaces. The last field of {@code T} (a holder) and of {@code M} (a saved value) may
 	 * itself contain spaces.
 	 */
 	private static @Nullable Answer readAnswer(String text) {
@@ -269,8 +269,8 @@ public final class BatchCodec {
 	}
 
 	/**
-	 * Parses the answer to a beat, which has the status and then the other components of
-	 * {@link Answer.RollCallStatus} in their order.
+	 * Parses the answer to a heartbeat, which has the status and then the other
+	 * components of {@link Answer.RollCallStatus} in their order.
 	 */
 	private static @Nullable Answer readCalled(String[] fields) {
 		if (fields.length != 14 || number(fields[12]) > 1) {

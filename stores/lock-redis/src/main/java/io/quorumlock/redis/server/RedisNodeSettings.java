@@ -20,11 +20,12 @@ import io.quorumlock.validation.Require;
  * @param parts the number of hash slots of a Redis Cluster over which the locks are
  * spread by their names. It must be the same for all instances
  * @param handshakeTimeout how long a new connection may take to become usable. After a
- * failed attempt, a server without failover gets as long as {@code silence} if that is
- * longer
+ * failed attempt, a server without failover gets as long as the answer timeout
+ * ({@code silence}) if that is longer
  * @param nodeTimeout how long to wait for an answer. If a connection that was idle takes
  * longer, it is replaced, unless it answers in the meantime
- * @param silence how long a connection may leave requests unanswered before it is closed
+ * @param silence the answer timeout, which is how long a connection may leave requests
+ * unanswered before it is closed
  * @param reconnectInitial the pause before the first attempt to reconnect
  * @param reconnectMax the longest pause between two attempts to reconnect
  * @param rollCall whether to take part in the roll call, which ends the quarantine of a
@@ -67,7 +68,8 @@ public record RedisNodeSettings(Duration maxClockSkew, boolean failover, int rep
 	 * @param parts the number of hash slots over which the locks are spread
 	 * @param handshakeTimeout how long a new connection may take to become usable
 	 * @param nodeTimeout how long to wait for an answer
-	 * @param silence how long a connection may leave requests unanswered
+	 * @param silence the answer timeout, which is how long a connection may leave
+	 * requests unanswered
 	 * @param reconnectInitial the pause before the first attempt to reconnect
 	 * @param reconnectMax the longest pause between two attempts to reconnect
 	 * @throws IllegalArgumentException if a value is out of range
@@ -130,10 +132,10 @@ public record RedisNodeSettings(Duration maxClockSkew, boolean failover, int rep
 	}
 
 	/**
-	 * Returns a copy with the given timeouts for connections.
+	 * Returns a copy with the given handshake timeout and answer timeout.
 	 * @param handshakeTimeout how long a new connection may take to become usable
-	 * @param silence how long a connection may leave requests unanswered before it is
-	 * closed
+	 * @param silence the answer timeout, which is how long a connection may leave
+	 * requests unanswered before it is closed
 	 * @return the new settings
 	 */
 	public RedisNodeSettings withPatience(Duration handshakeTimeout, Duration silence) {
@@ -166,7 +168,7 @@ public record RedisNodeSettings(Duration maxClockSkew, boolean failover, int rep
 	/**
 	 * Returns whether connections with these settings take part in the roll call. They do
 	 * not if the locks are spread over several parts, because each part can lose its data
-	 * by itself, whereas an instance keeps one roll for the whole cluster.
+	 * by itself, whereas an instance keeps one membership view for the whole cluster.
 	 * @return {@code true} if the roll call is switched on and there is only one part
 	 */
 	public boolean callsRoll() {

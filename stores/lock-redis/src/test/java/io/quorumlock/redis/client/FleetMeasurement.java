@@ -28,7 +28,7 @@ class FleetMeasurement {
 
 	private static final String SIZES = System.getProperty("fleets", "10,100,1000");
 
-	/** A multiple of the intervals between beats and between registrations. */
+	/** A multiple of the intervals between heartbeats and between registrations. */
 	private static final Duration IDLE = Duration.ofSeconds(60);
 
 	/** How long after a start the traffic is put down to it, including idle traffic. */

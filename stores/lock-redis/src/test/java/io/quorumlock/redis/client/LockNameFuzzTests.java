@@ -81,7 +81,7 @@ class LockNameFuzzTests {
 				.forEach((name) -> batch.add(new Operation.Acquire(SESSION, batch.size(), name, 5, 1, false)));
 			assertThat(answers(script, codec, batch).subList(2, batch.size())).containsOnly(new Answer.Granted());
 			assertThat(script.redis().hlen(LeaseScript.KEY).toCompletableFuture().join())
-				.as("names, session, status, its cause and the notes")
+				.as("names, session, status, its cause and the metadata")
 				.isEqualTo(ON_A_SERVER + 4);
 		}
 	}

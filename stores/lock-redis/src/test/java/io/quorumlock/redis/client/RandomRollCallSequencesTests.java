@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The script and {@link StatusRules} answer random beats, reports and restart guards
+ * The script and {@link StatusRules} answer random heartbeats, reports and restart guards
  * alike, on clocks that agree to the microsecond. No session is closed or shortened here,
  * because the script deliberately counts such a session until its former end.
  */
@@ -196,7 +196,7 @@ class RandomRollCallSequencesTests {
 					: new Report(
 							new MembershipView(pick(new long[] { 0, 5, 6, 6, 6 }), (int) pick(new long[] { 1, 2, 2 })),
 							entry.enteredAt() - this.random.nextInt(8) / 7);
-			// An instance without a restart guard sends no beats
+			// An instance without a restart guard sends no heartbeats
 			Operation.QueryStatus status = status();
 			return (status.guardMillis() == 0) ? status
 					: new Operation.Heartbeat(status, id, intent, Math.max(0, givenUp), report, remembered);

@@ -38,7 +38,9 @@ import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests what a real Sentinel tells the watch, and what the watch tells the user. */
+/**
+ * Tests what a real Sentinel tells the listener, and what the listener tells the user.
+ */
 @RealTime
 class SentinelFailoverListenerTests {
 
@@ -86,7 +88,7 @@ class SentinelFailoverListenerTests {
 		this.primary.close();
 	}
 
-	/** Without RESP3, the watch cannot ask, so it depends on the announcement. */
+	/** Without RESP3, the listener cannot ask, so it depends on the announcement. */
 	@ParameterizedTest
 	@EnumSource(ProtocolVersion.class)
 	void promotionIsReportedBeforeTheSwitch(ProtocolVersion protocol) throws Exception {
@@ -304,7 +306,7 @@ class SentinelFailoverListenerTests {
 	}
 
 	private void awaitChannels(int count) {
-		awaitEvent("the watch has subscribed", " sub=" + count + " ");
+		awaitEvent("the listener has subscribed", " sub=" + count + " ");
 	}
 
 	private void awaitAnswers(int more) {
@@ -313,12 +315,12 @@ class SentinelFailoverListenerTests {
 	}
 
 	private void awaitFailures(int count) {
-		Await.until("the watch has failed", this::lines,
+		Await.until("the listener has failed", this::lines,
 				(seen) -> seen.stream().filter((line) -> line.startsWith("DEBUG")).count() >= count);
 	}
 
 	private void awaitRecovery() {
-		Await.until("the watch has recovered", this::lines,
+		Await.until("the listener has recovered", this::lines,
 				(seen) -> seen.stream().anyMatch((line) -> line.startsWith("INFO Watching")));
 		assertThat(warnings()).hasSize(1);
 	}

@@ -102,18 +102,18 @@ abstract class OnVotingServer {
 		return (Answer.RollCallStatus) answer(heartbeat("ann"));
 	}
 
-	/** Waits for the short time, and reports a roll that has no other member. */
+	/** Waits for the short time, and reports a view that has no other member. */
 	Answer.RollCallStatus earlyEnd() {
 		long enteredAt = view().enteredAt();
 		this.clock.advance(MembershipRules.SHORT_TIME);
 		return (Answer.RollCallStatus) answer(heartbeat("ann", new Report(new MembershipView(1, 1), enteredAt)));
 	}
 
-	/** Beats until the node is sealed, which must take one beat. */
+	/** Sends heartbeats until the node is flagged, which must take one heartbeat. */
 	Answer.RollCallStatus flag() {
 		view();
 		Answer.RollCallStatus view = view();
-		assertThat(view.isComplete()).as("the node is sealed").isTrue();
+		assertThat(view.isComplete()).as("the node is flagged").isTrue();
 		return view;
 	}
 
