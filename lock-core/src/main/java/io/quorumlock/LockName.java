@@ -49,7 +49,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	/** Matches characters that would break a log line or be invisible in it. */
 	private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
 
-	private static final String LEGAL_MARKS = "._-:";
+	private static final String LEGAL_PUNCTUATION = "._-:";
 
 	/**
 	 * Creates a lock name. Prefer {@link #of(String, String)} and the other factory
@@ -239,9 +239,9 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 		return true;
 	}
 
-	private static boolean isLegal(char mark) {
-		return (mark >= 'a' && mark <= 'z') || (mark >= 'A' && mark <= 'Z') || (mark >= '0' && mark <= '9')
-				|| LEGAL_MARKS.indexOf(mark) >= 0;
+	private static boolean isLegal(char character) {
+		return (character >= 'a' && character <= 'z') || (character >= 'A' && character <= 'Z')
+				|| (character >= '0' && character <= '9') || LEGAL_PUNCTUATION.indexOf(character) >= 0;
 	}
 
 	private static void requireKey(String name, String key) {
@@ -298,7 +298,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 		return UNPRINTABLE.matcher(text)
 			.replaceAll((found) -> found.group()
 				.chars()
-				.mapToObj((mark) -> "\\\\u%04x".formatted(mark))
+				.mapToObj((character) -> "\\\\u%04x".formatted(character))
 				.collect(Collectors.joining()));
 	}
 

@@ -57,7 +57,7 @@ class ReadWriteRequestTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "a@", "a@seat-", "a@seat-0", "a@seat-33", "a@gates", "a@gate@gate", "@gate", "a b@gate" })
-	void nothingElseMayContainTheMarkOfAPart(String name) {
+	void nothingElseMayContainTheSeparatorOfAPart(String name) {
 		assertThatIllegalArgumentException().isThrownBy(() -> new LockName(name, List.of(), LockScope.APPLICATION));
 	}
 

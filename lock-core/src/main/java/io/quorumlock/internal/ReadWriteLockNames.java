@@ -65,8 +65,8 @@ public final class ReadWriteLockNames {
 
 	/** Removes the ending that makes a name that of a gate or a slot, if it has one. */
 	public static String withoutPart(String name) {
-		int mark = name.indexOf('@');
-		return (mark > 0 && PARTS.contains(name.substring(mark + 1))) ? name.substring(0, mark) : name;
+		int separator = name.indexOf('@');
+		return (separator > 0 && PARTS.contains(name.substring(separator + 1))) ? name.substring(0, separator) : name;
 	}
 
 	private static LockName renamed(LockName lock, String name) {

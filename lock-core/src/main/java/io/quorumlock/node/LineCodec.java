@@ -32,8 +32,8 @@ public final class LineCodec {
 		this.text = text;
 	}
 
-	public static String join(@Nullable Object... words) {
-		return Stream.of(words).map((word) -> Objects.toString(word, NONE)).collect(Collectors.joining(" "));
+	public static String join(@Nullable Object... fields) {
+		return Stream.of(fields).map((field) -> Objects.toString(field, NONE)).collect(Collectors.joining(" "));
 	}
 
 	/**
@@ -63,9 +63,9 @@ public final class LineCodec {
 	}
 
 	private String until(int end) {
-		String word = this.text.substring(this.position, end);
+		String field = this.text.substring(this.position, end);
 		this.position = end + 1;
-		return word;
+		return field;
 	}
 
 	public long number() {
@@ -73,7 +73,7 @@ public final class LineCodec {
 	}
 
 	public Optional<String> optional() {
-		return Optional.of(next()).filter((word) -> !word.equals(NONE));
+		return Optional.of(next()).filter((field) -> !field.equals(NONE));
 	}
 
 }

@@ -73,12 +73,12 @@ class SharedLeaseTests {
 
 	@Test
 	void callbackMayEndAnotherOne() {
-		LossSubscription[] watches = new LossSubscription[2];
-		for (int i = 0; i < watches.length; i++) {
+		LossSubscription[] subscriptions = new LossSubscription[2];
+		for (int i = 0; i < subscriptions.length; i++) {
 			int other = 1 - i;
-			watches[i] = this.shared.onLost(() -> {
+			subscriptions[i] = this.shared.onLost(() -> {
 				this.told.add("one");
-				watches[other].end();
+				subscriptions[other].end();
 			});
 		}
 		lose();

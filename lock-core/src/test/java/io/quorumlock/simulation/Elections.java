@@ -39,7 +39,7 @@ final class Elections {
 			SimulatedCandidate candidate = new SimulatedCandidate(instance, variant, parts);
 			this.candidates.add(candidate);
 			process.afterEach(() -> {
-				candidate.look();
+				candidate.pollLeader();
 				oracle.ran(process);
 			});
 		}

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class EventQueue {
 
-	private static final int SLOT_BITS = 22;
+	private static final int BUCKET_BITS = 22;
 
-	private static final int SLOTS = 2048;
+	private static final int BUCKETS = 2048;
 
 	private final Deque<Event> present = new ArrayDeque<>();
 
@@ -26,25 +26,25 @@ final class EventQueue {
 	private final EventHeap due = new EventHeap();
 
 	/** Later events, the last one added of each bucket, with the others linked to it. */
-	private final @Nullable Event[] slots = new Event[SLOTS];
+	private final @Nullable Event[] buckets = new Event[BUCKETS];
 
 	/** Events that lie further ahead than there are buckets. */
 	private final EventHeap far = new EventHeap();
 
-	private long slot;
+	private long bucket;
 
 	void add(Event event, long now) {
-		long ahead = (event.at() >> SLOT_BITS) - this.slot;
+		long ahead = (event.at() >> BUCKET_BITS) - this.bucket;
 		if (event.at() == now) {
 			this.present.add(event);
 		}
 		else if (ahead <= 0) {
 			this.due.add(event);
 		}
-		else if (ahead < SLOTS) {
-			int index = (int) (event.at() >> SLOT_BITS) % SLOTS;
-			event.link(this.slots[index]);
-			this.slots[index] = event;
+		else if (ahead < BUCKETS) {
+			int index = (int) (event.at() >> BUCKET_BITS) % BUCKETS;
+			event.link(this.buckets[index]);
+			this.buckets[index] = event;
 		}
 		else {
 			this.far.add(event);
@@ -62,22 +62,22 @@ final class EventQueue {
 		if (!this.present.isEmpty() && this.due.firstInstant() > now) {
 			return this.present.remove();
 		}
-		while (this.due.isEmpty() && this.slot < until >> SLOT_BITS) {
-			enterNextSlot();
+		while (this.due.isEmpty() && this.bucket < until >> BUCKET_BITS) {
+			enterNextBucket();
 		}
 		return (this.due.firstInstant() <= until) ? this.due.removeFirst() : null;
 	}
 
-	private void enterNextSlot() {
-		this.slot++;
-		int index = (int) this.slot % SLOTS;
-		for (Event event = this.slots[index]; event != null; event = event.linked()) {
+	private void enterNextBucket() {
+		this.bucket++;
+		int index = (int) this.bucket % BUCKETS;
+		for (Event event = this.buckets[index]; event != null; event = event.linked()) {
 			if (!event.isCancelled()) {
 				this.due.add(event);
 			}
 		}
-		this.slots[index] = null;
-		while (this.far.firstInstant() >> SLOT_BITS <= this.slot) {
+		this.buckets[index] = null;
+		while (this.far.firstInstant() >> BUCKET_BITS <= this.bucket) {
 			this.due.add(this.far.removeFirst());
 		}
 	}

@@ -37,9 +37,9 @@ final class SimulatedCandidate {
 	}
 
 	/** Checks all roles after each step of this process. */
-	void look() {
+	void pollLeader() {
 		for (SimulatedRole role : this.roles) {
-			role.look();
+			role.pollLeader();
 		}
 	}
 

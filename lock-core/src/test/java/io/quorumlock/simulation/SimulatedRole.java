@@ -214,7 +214,7 @@ final class SimulatedRole {
 	}
 
 	/** Checks the role after each step of this process. */
-	void look() {
+	void pollLeader() {
 		if (this.leadership == null) {
 			return;
 		}

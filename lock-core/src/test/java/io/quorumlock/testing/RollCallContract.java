@@ -71,7 +71,7 @@ public abstract class RollCallContract extends NodeContract {
 	}
 
 	@Test
-	void instanceThatKeepsLocksStaysOnTheNextView() {
+	void instanceThatKeepsLocksStaysInTheNextView() {
 		viewOfAnnAndBob();
 		heartbeat("bob", Intent.KEEPS_LOCKS, 0, Report.NONE);
 		assertThat(heartbeat("cy")).returns(Offer.GOOD_VIEW, Answer.RollCallStatus::offer)

@@ -65,7 +65,7 @@ class EngineLoopTests {
 	}
 
 	@Test
-	void tasksRunOneAtATimeAndInOrderWhileAInlineRunnerComesAndGoes() throws Exception {
+	void tasksRunOneAtATimeAndInOrderWhileAnInlineRunnerComesAndGoes() throws Exception {
 		AtomicBoolean over = new AtomicBoolean();
 		Thread inlineRunner = new Thread(() -> {
 			while (!over.get()) {

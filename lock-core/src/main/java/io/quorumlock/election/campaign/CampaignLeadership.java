@@ -67,15 +67,15 @@ final class CampaignLeadership implements Leadership {
 	public Optional<Leader> leader() {
 		if (!this.watching && !this.campaign.started) {
 			this.watching = true;
-			this.campaign.context.later(this::watch);
+			this.campaign.context.later(this::trackLeader);
 		}
 		return this.campaign.leaders.leader();
 	}
 
-	private void watch() {
+	private void trackLeader() {
 		if (!this.campaign.ended) {
 			this.campaign.channel.listen();
-			this.campaign.acquirer.watch();
+			this.campaign.acquirer.pollLeader();
 		}
 	}
 

@@ -86,7 +86,7 @@ final class LeaderExpiryDetector {
 		long left = remaining.toNanos();
 		long end = now() + left;
 		if (!named.equals(this.holder)) {
-			watch(named);
+			track(named);
 		}
 		else if (Math.abs(end - this.endsAt) > Math.min(SLACK_NANOS, this.longestNanos / 4)) {
 			this.mayBePredecessor = false;
@@ -102,7 +102,7 @@ final class LeaderExpiryDetector {
 		}
 	}
 
-	private void watch(LockClaim named) {
+	private void track(LockClaim named) {
 		boolean isOwn = !this.isNew && named.instanceId().equals(this.context.self());
 		this.holder = isOwn ? null : named;
 		this.mayBePredecessor = this.isNew;

@@ -106,7 +106,7 @@ final class RoleAcquirer {
 	}
 
 	/** Starts to ask regularly who leads, unless that has started already. */
-	void watch() {
+	void pollLeader() {
 		if (this.next == null && !this.stopped) {
 			tick();
 		}

@@ -65,7 +65,7 @@ final class LeaseRiskDetector {
 	private void checkLater() {
 		long spare = this.lease.remaining().toNanos() - this.leaseNanos / 2;
 		this.engine.timers().schedule((spare > 0) ? spare : this.leaseNanos / 20, () -> {
-			if (isWatched()) {
+			if (isActive()) {
 				checkLater();
 				check();
 			}
@@ -73,7 +73,7 @@ final class LeaseRiskDetector {
 	}
 
 	private void check() {
-		if (!isWatched()) {
+		if (!isActive()) {
 			return;
 		}
 		boolean isLate = this.lease.remaining().toNanos() <= this.leaseNanos / 2;
@@ -88,7 +88,7 @@ final class LeaseRiskDetector {
 		}
 	}
 
-	private boolean isWatched() {
+	private boolean isActive() {
 		return !this.stopped && this.lease.isHeld();
 	}
 

@@ -17,7 +17,7 @@ public final class LeakedLockDetector {
 
 	private final LockLog log;
 
-	private final AtomicBoolean watching = new AtomicBoolean();
+	private final AtomicBoolean isScheduled = new AtomicBoolean();
 
 	/** Creates a detector that starts its checks when it is first needed. */
 	public LeakedLockDetector(LockEngine engine) {
@@ -31,26 +31,26 @@ public final class LeakedLockDetector {
 	public AcquireResult expect(AcquireResult result) {
 		if (result instanceof AcquireResult.Acquired acquired) {
 			((CallerLease) acquired.lease()).expectFrom(Thread.currentThread());
-			watch();
+			schedulePoll();
 		}
 		return result;
 	}
 
-	private void watch() {
-		if (!this.watching.get() && this.watching.compareAndSet(false, true)) {
+	private void schedulePoll() {
+		if (!this.isScheduled.get() && this.isScheduled.compareAndSet(false, true)) {
 			this.engine.timers().schedule(this.engine.settings().leaseTime().toNanos(), this::poll);
 		}
 	}
 
 	private void poll() {
-		// Reset first, so that a lease acquired meanwhile is watched again
-		this.watching.set(false);
+		// Reset first, so that a lease acquired meanwhile is checked too
+		this.isScheduled.set(false);
 		for (Lease held : this.engine.leases()) {
 			CallerLease callerLease = (CallerLease) held;
 			Thread thread = callerLease.expectedFrom();
 			if (thread != null && callerLease.isLive()) {
 				if (thread.isAlive()) {
-					watch();
+					schedulePoll();
 				}
 				else {
 					callerLease.expectFrom(null);

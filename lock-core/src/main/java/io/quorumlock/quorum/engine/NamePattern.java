@@ -14,7 +14,7 @@ public record NamePattern(String text) {
 
 	/** Checks the pattern. */
 	public NamePattern {
-		if (!text.chars().allMatch((mark) -> mark == ANY)) {
+		if (!text.chars().allMatch((character) -> character == ANY)) {
 			LockName.requireLegal("pattern without its '*',", text.replace("*", ""));
 		}
 		else if (text.isEmpty()) {
@@ -46,7 +46,7 @@ public record NamePattern(String text) {
 				return false;
 			}
 		}
-		return this.text.substring(inText).chars().allMatch((mark) -> mark == ANY);
+		return this.text.substring(inText).chars().allMatch((character) -> character == ANY);
 	}
 
 	@Override

@@ -31,11 +31,11 @@ final class LockOrderGraph {
 	}
 
 	/** Stores a pair, unless it is known or the graph is full. */
-	void add(ObservedLockPair sighting) {
-		if (this.pairs.size() < MAX_PAIRS && !this.pairs.contains(sighting.pair())) {
+	void add(ObservedLockPair observed) {
+		if (this.pairs.size() < MAX_PAIRS && !this.pairs.contains(observed.pair())) {
 			// The edge comes first, so that a full graph has all its edges
-			this.edges.computeIfAbsent(sighting.pair().first(), (name) -> new ArrayList<>(2)).add(sighting);
-			this.pairs.add(sighting.pair());
+			this.edges.computeIfAbsent(observed.pair().first(), (name) -> new ArrayList<>(2)).add(observed);
+			this.pairs.add(observed.pair());
 		}
 	}
 

@@ -21,9 +21,9 @@ final class RecentKeyPairs {
 		return this.pairs.get(pair.reversed());
 	}
 
-	void add(ObservedLockPair sighting) {
-		this.pairs.remove(sighting.pair());
-		this.pairs.put(sighting.pair(), sighting);
+	void add(ObservedLockPair observed) {
+		this.pairs.remove(observed.pair());
+		this.pairs.put(observed.pair(), observed);
 		if (this.pairs.size() > MAX_PAIRS) {
 			this.pairs.remove(this.pairs.keySet().iterator().next());
 		}

@@ -55,12 +55,12 @@ final class PermitQueue {
 
 	private final PermitQueues queues;
 
-	private final List<Slot> slots;
+	private final List<Permit> permits;
 
 	private final SearchingCallers callers;
 
 	/** The idle permits that this instance has released or that a survey found free. */
-	private final Deque<Slot> probablyFree = new ArrayDeque<>();
+	private final Deque<Permit> probablyFree = new ArrayDeque<>();
 
 	private final long createdAt;
 
@@ -93,7 +93,7 @@ final class PermitQueue {
 	PermitQueue(Key key, PermitQueues queues) {
 		this.key = key;
 		this.queues = queues;
-		this.slots = IntStream.rangeClosed(1, key.permits()).mapToObj(Slot::new).toList();
+		this.permits = IntStream.rangeClosed(1, key.permits()).mapToObj(Permit::new).toList();
 		this.callers = new SearchingCallers(queues.thread(), queues.policy(), queues.settings(), this::expired);
 		this.createdAt = queues.thread().nanos();
 	}
@@ -139,9 +139,9 @@ final class PermitQueue {
 		while (!this.probablyFree.isEmpty() && this.pause == null && unserved() > 0) {
 			this.probablyFree.remove().ask(0);
 		}
-		for (int i = 0; i < this.slots.size() && !this.crowded && unserved() > 0; i++) {
-			if (this.slots.get(i).isIdle()) {
-				this.slots.get(i).ask(0);
+		for (int i = 0; i < this.permits.size() && !this.crowded && unserved() > 0; i++) {
+			if (this.permits.get(i).isIdle()) {
+				this.permits.get(i).ask(0);
 			}
 		}
 	}
@@ -155,47 +155,47 @@ final class PermitQueue {
 			return this.callers.removePassing(count(State.TRYING), (caller) -> !this.surveyLost);
 		}
 		QueuedCaller first = this.callers.firstWaiting();
-		long allTakenAt = idle().mapToLong((slot) -> slot.takenAt).min().orElse(Long.MAX_VALUE);
+		long allTakenAt = idle().mapToLong((permit) -> permit.takenAt).min().orElse(Long.MAX_VALUE);
 		List<QueuedCaller> refused = (allTakenAt != NEVER)
 				? this.callers.removePassing(count(State.TRYING), (caller) -> arrival(caller) <= allTakenAt)
 				: List.of();
 		if (unserved() > 0 && first != null && arrival(first) <= allTakenAt) {
 			this.fullAt = now();
-			idle().forEach((slot) -> slot.ask(Math.max(SHORTEST_WAIT_NANOS, first.leftNanos())));
+			idle().forEach((permit) -> permit.ask(Math.max(SHORTEST_WAIT_NANOS, first.leftNanos())));
 		}
 		else if (unserved() > 0 && !this.surveying) {
-			survey(idle().filter((slot) -> slot.takenAt < this.lastArrival).toList());
+			survey(idle().filter((permit) -> permit.takenAt < this.lastArrival).toList());
 		}
 		return refused;
 	}
 
 	/** Asks which permits are free, or tries them all if there are enough callers. */
-	private void survey(List<Slot> asked) {
+	private void survey(List<Permit> asked) {
 		if (asked.size() <= unserved()) {
 			// A request may fail at once and change the state of the other permits
-			asked.stream().filter(Slot::isIdle).forEach((slot) -> slot.ask(0));
+			asked.stream().filter(Permit::isIdle).forEach((permit) -> permit.ask(0));
 			return;
 		}
 		this.surveying = true;
 		long askedAt = now();
 		this.queues.finder()
-			.find(asked.stream().map(Slot::lock).toList(), (free) -> surveyed(asked, askedAt, free),
+			.find(asked.stream().map(Permit::lock).toList(), (free) -> surveyed(asked, askedAt, free),
 					this::surveyFailed);
 	}
 
-	private void surveyed(List<Slot> asked, long askedAt, List<FreeLock> free) {
+	private void surveyed(List<Permit> asked, long askedAt, List<FreeLock> free) {
 		this.surveying = false;
 		available();
 		for (FreeLock each : free) {
-			Slot slot = asked.get(each.index());
-			slot.highestToken = Math.max(slot.highestToken, each.highestToken());
-			if (slot.isIdle() && !this.probablyFree.contains(slot)) {
-				this.probablyFree.add(slot);
+			Permit permit = asked.get(each.index());
+			permit.highestToken = Math.max(permit.highestToken, each.highestToken());
+			if (permit.isIdle() && !this.probablyFree.contains(permit)) {
+				this.probablyFree.add(permit);
 			}
 		}
-		for (Slot slot : asked) {
-			if (slot.isIdle() && !this.probablyFree.contains(slot)) {
-				slot.takenAt = Math.max(slot.takenAt, askedAt);
+		for (Permit permit : asked) {
+			if (permit.isIdle() && !this.probablyFree.contains(permit)) {
+				permit.takenAt = Math.max(permit.takenAt, askedAt);
 			}
 		}
 		advance();
@@ -245,7 +245,7 @@ final class PermitQueue {
 		this.callers.removeAll();
 		this.crowded = false;
 		endPause();
-		this.slots.forEach(Slot::withdraw);
+		this.permits.forEach(Permit::withdraw);
 		if (count(State.HELD) == 0) {
 			this.queues.idle(this.key, this);
 		}
@@ -265,14 +265,14 @@ final class PermitQueue {
 		return this.callers.size() - count(State.TRYING);
 	}
 
-	private Stream<Slot> idle() {
-		return this.slots.stream().filter(Slot::isIdle);
+	private Stream<Permit> idle() {
+		return this.permits.stream().filter(Permit::isIdle);
 	}
 
 	private int count(State state) {
 		int count = 0;
-		for (Slot slot : this.slots) {
-			count += (slot.state == state) ? 1 : 0;
+		for (Permit permit : this.permits) {
+			count += (permit.state == state) ? 1 : 0;
 		}
 		return count;
 	}
@@ -290,10 +290,10 @@ final class PermitQueue {
 	 * counted with the first permit. Any thread may call this method.
 	 */
 	Stream<LockStatus> status() {
-		return this.slots.stream().map((slot) -> {
-			CallerLease holder = slot.holder;
-			return new LockStatus(slot.lock(), (holder != null) ? holder.status() : null,
-					(slot.number == 1) ? this.callers.size() : 0);
+		return this.permits.stream().map((permit) -> {
+			CallerLease holder = permit.holder;
+			return new LockStatus(permit.lock(), (holder != null) ? holder.status() : null,
+					(permit.number == 1) ? this.callers.size() : 0);
 		}).filter((status) -> status.holding() != null || status.waiting() > 0);
 	}
 
@@ -312,7 +312,7 @@ final class PermitQueue {
 	}
 
 	/** One permit, as this process sees it. */
-	private final class Slot implements CallerLease.EndHandler, VotingRoundListener {
+	private final class Permit implements CallerLease.EndHandler, VotingRoundListener {
 
 		private final int number;
 
@@ -334,7 +334,7 @@ final class PermitQueue {
 
 		private volatile @Nullable CallerLease holder;
 
-		Slot(int number) {
+		Permit(int number) {
 			this.number = number;
 		}
 

@@ -22,7 +22,7 @@ final class RetainedLease {
 	private long until;
 
 	/** Whether a timer is running. */
-	private boolean watched;
+	private boolean hasTimer;
 
 	RetainedLease(EngineThread thread, Runnable due) {
 		this.thread = thread;
@@ -32,7 +32,7 @@ final class RetainedLease {
 	void begin(CallerLease ended, long nanos) {
 		this.last = ended;
 		this.until = this.thread.nanos() + nanos;
-		watch();
+		setTimer();
 	}
 
 	boolean isOf(QuorumLease lease) {
@@ -54,18 +54,18 @@ final class RetainedLease {
 	 * timer again and returns {@code null}.
 	 */
 	@Nullable CallerLease endIfOver() {
-		this.watched = false;
+		this.hasTimer = false;
 		if (this.last != null && this.until - this.thread.nanos() > 0) {
-			watch();
+			setTimer();
 			return null;
 		}
 		return end();
 	}
 
 	/** Sets the timer unless it is running, so that many retentions share one timer. */
-	private void watch() {
-		if (!this.watched) {
-			this.watched = true;
+	private void setTimer() {
+		if (!this.hasTimer) {
+			this.hasTimer = true;
 			this.thread.schedule(this.until - this.thread.nanos(), this.due);
 		}
 	}

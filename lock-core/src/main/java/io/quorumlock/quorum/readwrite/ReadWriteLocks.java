@@ -57,7 +57,7 @@ public final class ReadWriteLocks {
 	/** The latest writer of each lock. Only the engine thread uses the map. */
 	private final Map<LockName, WriteLockAcquirer> writers = new HashMap<>();
 
-	private final WriterThrottle writerLine = new WriterThrottle();
+	private final WriterThrottle writerThrottle = new WriterThrottle();
 
 	/** The slot to ask for first, because it was free the last time. */
 	private int preferredSlot;
@@ -193,8 +193,8 @@ public final class ReadWriteLocks {
 				% ReadWriteLockNames.READER_SLOTS;
 	}
 
-	WriterThrottle writerLine() {
-		return this.writerLine;
+	WriterThrottle writerThrottle() {
+		return this.writerThrottle;
 	}
 
 	ReadWriteRules rules() {

@@ -177,7 +177,7 @@ final class ReaderGroup {
 			admitAll(held);
 		}
 		boolean wanted = this.callers.size() > 0;
-		long retained = (good && !this.closed) ? held.watchRetention() : 0;
+		long retained = (good && !this.closed) ? held.checkRetention() : 0;
 		if (retained > 0 || (good && wanted && !this.makingWay)) {
 			held.stay();
 			wakeIn(retained);

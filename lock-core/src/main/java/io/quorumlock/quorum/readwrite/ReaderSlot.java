@@ -43,7 +43,7 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 	private long keptUntil;
 
 	/** Whether the group has set a timer for the end of the retention. */
-	private boolean watched;
+	private boolean hasTimer;
 
 	/** Whether the group has been asked to keep the slot open with another poll. */
 	private boolean refreshing;
@@ -154,7 +154,7 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 				this.keptUntil = now() + retain;
 			}
 			isLast = retain != null && !this.left && this.locks.rules().mayLeave(this.readers.size())
-					&& !(this.watched && retainedNanos() > 0);
+					&& !(this.hasTimer && retainedNanos() > 0);
 			isNews = isLast && this.leaving.isEmpty();
 			if (isLast) {
 				this.leaving.add(reader);
@@ -176,9 +176,9 @@ final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
 	 * Returns how long the slot is still retained without a reader, which is zero or
 	 * negative if it is not. The group must check the slot again after that time.
 	 */
-	synchronized long watchRetention() {
+	synchronized long checkRetention() {
 		long nanos = retainedNanos();
-		this.watched = nanos > 0;
+		this.hasTimer = nanos > 0;
 		return nanos;
 	}
 

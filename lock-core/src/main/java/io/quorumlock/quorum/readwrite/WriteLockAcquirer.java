@@ -102,7 +102,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 
 	void start() {
 		this.locks.announceWriter(this);
-		if (this.locks.writerLine().enter(this)) {
+		if (this.locks.writerThrottle().enter(this)) {
 			askForGate();
 		}
 		else {
@@ -142,14 +142,14 @@ final class WriteLockAcquirer implements VotingRoundListener {
 	@Override
 	public void foundTaken(@Nullable LockClaim holder) {
 		this.votingRounds.foundTaken(holder);
-		this.locks.writerLine().leave(this);
+		this.locks.writerThrottle().leave(this);
 	}
 
 	@Override
 	public void foundUnavailable(AcquireResult refusal, boolean overdue) {
 		this.votingRounds.foundUnavailable(refusal, overdue);
 		if (!overdue) {
-			this.locks.writerLine().leave(this);
+			this.locks.writerThrottle().leave(this);
 		}
 	}
 
@@ -209,7 +209,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 				whole.markContended();
 			}
 			this.granted.accept(whole);
-			this.locks.writerLine().leave(this);
+			this.locks.writerThrottle().leave(this);
 		}
 	}
 
@@ -302,7 +302,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 			this.lease.release(0);
 		}
 		cancelTimer();
-		this.locks.writerLine().leave(this);
+		this.locks.writerThrottle().leave(this);
 	}
 
 	/** Limits the hand-offs between writers, because another request waits. */

@@ -66,7 +66,7 @@ final class NodeRollCall {
 
 	private boolean isListening;
 
-	private boolean isWatchingHoldings;
+	private boolean isPollingHoldings;
 
 	private boolean isOver;
 
@@ -226,9 +226,9 @@ final class NodeRollCall {
 
 	private void inQuarantine(Answer.RollCallStatus answer, Report sent) {
 		Outlook outlook = this.membership.outlook();
-		if (!this.membership.report().equals(sent) && !this.isWatchingHoldings) {
-			this.isWatchingHoldings = true;
-			this.thread.schedule(this.settings.shortNanos(100), this::watchHoldings);
+		if (!this.membership.report().equals(sent) && !this.isPollingHoldings) {
+			this.isPollingHoldings = true;
+			this.thread.schedule(this.settings.shortNanos(100), this::pollHoldings);
 		}
 		long earlyNanos = this.settings.shortNanos(1) - TimeUnit.MILLISECONDS.toNanos(answer.calledForMillis());
 		if (outlook == Outlook.CALLING && earlyNanos > 0) {
@@ -243,11 +243,11 @@ final class NodeRollCall {
 	}
 
 	/** Reports back as soon as the leases have been registered again. */
-	private void watchHoldings() {
+	private void pollHoldings() {
 		boolean isNeeded = !this.isOver && this.guard.isQuarantined(this.node);
-		this.isWatchingHoldings = isNeeded && !isReady();
-		if (this.isWatchingHoldings) {
-			this.thread.schedule(this.settings.shortNanos(40), this::watchHoldings);
+		this.isPollingHoldings = isNeeded && !isReady();
+		if (this.isPollingHoldings) {
+			this.thread.schedule(this.settings.shortNanos(40), this::pollHoldings);
 		}
 		else if (isNeeded) {
 			sendHeartbeatWithin(0);

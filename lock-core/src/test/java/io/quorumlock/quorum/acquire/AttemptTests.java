@@ -46,7 +46,7 @@ class AttemptTests {
 	 * itself.
 	 */
 	@Test
-	void eachRoundProposesAboveTheEarlierRoundsOfTheSameAttempt() {
+	void eachVotingRoundProposesAboveTheEarlierOnesOfTheSameAttempt() {
 		List<ScriptedNode> nodes = List.of(new ScriptedNode("a", STALE, GRANTED, GRANTED),
 				new ScriptedNode("b", STALE, NO_SESSION, GRANTED), new ScriptedNode("c", STALE, NO_SESSION, GRANTED));
 		assertThat(acquire(nodes)).isInstanceOf(AcquireResult.Acquired.class);

@@ -38,7 +38,7 @@ class OwnerQueryTests {
 
 	@Test
 	void freeLockIsFree() {
-		assertThat(look(this.cluster.client())).isEqualTo(new OwnerReport(null, Duration.ZERO, 3, true));
+		assertThat(queryOwner(this.cluster.client())).isEqualTo(new OwnerReport(null, Duration.ZERO, 3, true));
 	}
 
 	@Test
@@ -46,7 +46,7 @@ class OwnerQueryTests {
 		Call first = new Call(this.cluster.client());
 		this.cluster.pass(ROUND_TRIP);
 		this.cluster.host(2).stop();
-		OwnerReport report = look(this.cluster.client());
+		OwnerReport report = queryOwner(this.cluster.client());
 		assertThat(report.holder()).isEqualTo(new LockClaim("client-1", first.lease().fencingToken().value()));
 		assertThat(report.remaining()).isBetween(Duration.ofSeconds(29), Duration.ofSeconds(30));
 		assertThat(report.answered()).isEqualTo(2);
@@ -59,7 +59,7 @@ class OwnerQueryTests {
 	@Test
 	void queryChangesNothing() {
 		Client client = this.cluster.client();
-		look(client);
+		queryOwner(client);
 		assertThat(client.manager().engine().watched()).isZero();
 		this.cluster.hosts().forEach((host) -> assertThat(host.node().occupied()).isEmpty());
 		assertThat(new Call(this.cluster.client()).after(this.cluster, ROUND_TRIP))
@@ -93,7 +93,7 @@ class OwnerQueryTests {
 		give(0, 30_000);
 		give(1, 10_000);
 		give(2, 20_000);
-		OwnerReport report = look(this.cluster.client());
+		OwnerReport report = queryOwner(this.cluster.client());
 		assertThat(report.holder()).isNull();
 		assertThat(report.answered()).isEqualTo(3);
 		assertThat(report.remaining()).isBetween(Duration.ofMillis(19_900), Duration.ofSeconds(20));
@@ -102,7 +102,7 @@ class OwnerQueryTests {
 	@Test
 	void quorumOfFreeNodesIsFreeNow() {
 		give(0, 30_000);
-		assertThat(look(this.cluster.client()).remaining()).isZero();
+		assertThat(queryOwner(this.cluster.client()).remaining()).isZero();
 	}
 
 	@Test
@@ -110,7 +110,7 @@ class OwnerQueryTests {
 		give(0, 30_000);
 		this.cluster.host(1).node().wipe();
 		this.cluster.host(2).node().wipe();
-		OwnerReport report = look(this.cluster.client());
+		OwnerReport report = queryOwner(this.cluster.client());
 		assertThat(report.quorum()).isTrue();
 		assertThat(report.holder()).isNull();
 		assertThat(report.remaining()).isGreaterThan(Duration.ofSeconds(29));
@@ -136,7 +136,7 @@ class OwnerQueryTests {
 		assertThat(engine.backers(call.lease())).isZero();
 	}
 
-	private OwnerReport look(Client client) {
+	private OwnerReport queryOwner(Client client) {
 		client.manager().engine().queryOwner(ORDER, this.reports::add);
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(this.reports).hasSize(1);

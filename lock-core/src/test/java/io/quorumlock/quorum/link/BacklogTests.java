@@ -95,7 +95,7 @@ class BacklogTests {
 	}
 
 	@Test
-	void onlyTheLastSaveOfATextIsSentOnceNobodyWaits() {
+	void onlyTheLastSaveOfAValueIsSentOnceNobodyWaits() {
 		Operation read = new Operation.ReadValue(SESSION, 1, "name", "step");
 		add(save("step", 1), read, save("other", 2));
 		this.world.runFor(QUERY_NANOS);

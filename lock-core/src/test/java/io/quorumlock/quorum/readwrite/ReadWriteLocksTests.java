@@ -176,7 +176,7 @@ class ReadWriteLocksTests {
 	}
 
 	@Test
-	void lossOfOneReaderSlotEndsTheWriterAndFreesTheOtherReaderSlots() {
+	void lossOfOneReaderSlotEndsTheWriterAndFreesTheOtherSlots() {
 		Lease writer = this.tenants.hold(this.ann, WRITE);
 		AtomicInteger losses = new AtomicInteger();
 		writer.onLost(losses::incrementAndGet);
@@ -227,7 +227,7 @@ class ReadWriteLocksTests {
 	}
 
 	@Test
-	void readersAfterALostReaderTakeAnotherReaderSlot() {
+	void readersAfterALostReaderTakeAnotherSlot() {
 		Lease first = this.tenants.hold(this.ann, READ);
 		this.tenants.release(first);
 		Lease lost = this.tenants.hold(this.ann, READ.withMaxHold(Duration.ofSeconds(1)));

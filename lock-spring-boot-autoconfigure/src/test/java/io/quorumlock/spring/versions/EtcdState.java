@@ -17,7 +17,7 @@ import org.springframework.web.client.RestClient;
  */
 final class EtcdState {
 
-	private static final String MARK = "quorum-lock/~a";
+	private static final String MARKER = "quorum-lock/~a";
 
 	private static final String ORIGIN = "<origin>";
 
@@ -44,7 +44,7 @@ final class EtcdState {
 	}
 
 	void load(String state) {
-		post("kv/put", key(MARK));
+		post("kv/put", key(MARKER));
 		state.replace(ORIGIN, origin()).lines().map(StoredState::words).forEach(this::put);
 	}
 
@@ -67,7 +67,7 @@ final class EtcdState {
 	}
 
 	private String origin() {
-		Document answer = post("kv/range", key(MARK));
+		Document answer = post("kv/range", key(MARKER));
 		return answer.get("header", Document.class).getString("cluster_id") + "%2F"
 				+ answer.getList("kvs", Document.class).get(0).getString("create_revision");
 	}

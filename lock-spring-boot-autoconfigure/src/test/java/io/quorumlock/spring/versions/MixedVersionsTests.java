@@ -246,7 +246,7 @@ class MixedVersionsTests {
 			}
 			long token = Long.parseLong(former.ask("vault acquire"));
 			Await.sparinglyUntil("both have the view", () -> StoredState.view(store),
-					new StoredState.Roll(2, 2)::equals);
+					new StoredState.View(2, 2)::equals);
 			store.loseData();
 			Await.sparinglyUntil("the roll call has ended the quarantine", () -> present.ask("try"),
 					CounterApplication.DONE::equals);

@@ -151,19 +151,19 @@ final class StoredState {
 		if (!release.equals("0.2")) {
 			names.add("schema-0.3");
 		}
-		if (hasLoggedTexts(store, release)) {
+		if (hasLoggedValues(store, release)) {
 			names.add("schema-0.5");
 		}
 		return names.stream().map((name) -> "io/quorumlock/jdbc/" + name + "-" + dialect + ".sql").toList();
 	}
 
-	private static boolean hasLoggedTexts(Store store, String release) {
+	private static boolean hasLoggedValues(Store store, String release) {
 		return store.product() == Product.POSTGRESQL && !List.of("0.2", "0.3", "0.4").contains(release);
 	}
 
 	private static String recordRows(Store store, String release) throws SQLException {
 		List<String> tables = new ArrayList<>(TABLES);
-		if (hasLoggedTexts(store, release)) {
+		if (hasLoggedValues(store, release)) {
 			tables.add("lock_text");
 		}
 		StringBuilder script = new StringBuilder();
@@ -237,16 +237,16 @@ final class StoredState {
 	}
 
 	/** Returns the size of the view, and how many of its members have taken it. */
-	static Roll view(Store store) {
+	static View view(Store store) {
 		if (store.product() == Product.REDIS) {
 			try (RedisClient client = RedisClient.create(store.url())) {
 				String[] call = client.connect().sync().hget("lock:{0}:v1", "call").split(" ", -1);
-				return new Roll(Integer.parseInt(call[3]), Integer.parseInt(call[5]));
+				return new View(Integer.parseInt(call[3]), Integer.parseInt(call[5]));
 			}
 		}
 		return new JdbcTemplate(new DriverManagerDataSource(store.url()))
 			.queryForObject("select split_part(holder, ' ', 4), split_part(reply_channel, ' ', 1) from lock_session "
-					+ "where id = '@roll'", (row, index) -> new Roll(row.getInt(1), row.getInt(2)));
+					+ "where id = '@roll'", (row, index) -> new View(row.getInt(1), row.getInt(2)));
 	}
 
 	private static void loadRows(Store store, String state) throws SQLException {
@@ -287,7 +287,7 @@ final class StoredState {
 		return ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
 	}
 
-	record Roll(int members, int takers) {
+	record View(int members, int takers) {
 	}
 
 }

@@ -55,7 +55,7 @@ class StoredStateTests {
 			List<String> arguments = store.arguments("--lock.namespace=shop", "--lock.instance-id=present",
 					"--lock.jdbc.initialize-schema=never", Catalog.ARGUMENT);
 			try (ConfigurableApplicationContext context = CounterApplication.start(arguments.toArray(String[]::new))) {
-				assertMarkLetsTheStoreVote(context);
+				assertMarkerLetsTheStoreVote(context);
 				assertLocksAndSavedRuns(context);
 				if (!release.equals("0.2")) {
 					assertJobsAndPermits(context);
@@ -83,7 +83,7 @@ class StoredStateTests {
 			// This comes first, so that only the release has saved jobs under their ids
 			assertJobsSurviveARefactoring(store, release);
 			try (ConfigurableApplicationContext context = start(store)) {
-				assertMarkLetsTheStoreVote(context);
+				assertMarkerLetsTheStoreVote(context);
 				assertLocksAndSavedRuns(context);
 				assertJobsAndPermits(context);
 				assertScheduleCountsFromTheStartOfTheRelease(context);
@@ -114,13 +114,13 @@ class StoredStateTests {
 	@ParameterizedTest
 	@ValueSource(strings = "0.5")
 	@Tag("gate")
-	void loggedCopyOfTheTextsIsEnough(String release) throws Exception {
+	void loggedCopyOfTheValuesIsEnough(String release) throws Exception {
 		try (Store store = Store.start(Product.POSTGRESQL, 1)) {
 			load(store, release);
 			new JdbcTemplate(new DriverManagerDataSource(store.url()))
 				.update("update lock_name set texts = null where name <> ''");
 			try (ConfigurableApplicationContext context = start(store)) {
-				assertMarkLetsTheStoreVote(context);
+				assertMarkerLetsTheStoreVote(context);
 				assertLocksAndSavedRuns(context);
 				assertThat(context.getBean(Catalog.class).answer(List.of("paused-by"))).isEqualTo("released");
 			}
@@ -135,7 +135,7 @@ class StoredStateTests {
 		try (Store store = Store.start(Product.ETCD, 1)) {
 			load(store, release);
 			try (ConfigurableApplicationContext context = start(store)) {
-				assertMarkLetsTheStoreVote(context);
+				assertMarkerLetsTheStoreVote(context);
 				assertThat(ask(context, CounterApplication.HELD)).isInstanceOf(Answer.Taken.class);
 				new EtcdState(store).endLeases();
 				context.getBean(LockManager.class).acquire(LeaseRequest.of(CounterApplication.HELD)).close();
@@ -161,7 +161,7 @@ class StoredStateTests {
 		return new ClassPathResource(resource).getContentAsString(StandardCharsets.UTF_8);
 	}
 
-	private static void assertMarkLetsTheStoreVote(ConfigurableApplicationContext context) {
+	private static void assertMarkerLetsTheStoreVote(ConfigurableApplicationContext context) {
 		Await.until("the store answers", () -> health(context).up());
 		assertThat(health(context)).matches(NodeHealth::voting);
 	}
@@ -222,7 +222,7 @@ class StoredStateTests {
 	/** The entry of the release counts, and its flag leaves the roll call on. */
 	private static void assertReleaseIsOnTheSameView(Store store, ConfigurableApplicationContext context) {
 		Await.sparinglyUntil("the view has both instances", () -> StoredState.view(store),
-				new StoredState.Roll(2, 1)::equals);
+				new StoredState.View(2, 1)::equals);
 		store.loseData();
 		Await.until("the roll call waits for the release", () -> health(context).detail(),
 				(detail) -> detail.contains("the roll call is waiting for 1 of 2 instances"));
@@ -253,7 +253,7 @@ class StoredStateTests {
 				"--lock.jdbc.initialize-schema=never");
 		try (ConfigurableApplicationContext context = CounterApplication.start(RefactoredApplication.class,
 				arguments.toArray(String[]::new))) {
-			assertMarkLetsTheStoreVote(context);
+			assertMarkerLetsTheStoreVote(context);
 			Function<String, JobStatus> status = (job) -> context.getBean(JobCoordinator.class).readStatus(job).join();
 			TickingScheduler scheduler = context.getBean(TickingScheduler.class);
 			Await.until("the last run was carried over", () -> status.apply("everyHour").last() != null);

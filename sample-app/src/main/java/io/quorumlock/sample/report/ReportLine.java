@@ -13,7 +13,7 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public final class ReportLine {
 
-	private static final String MARK = "@report ";
+	private static final String PREFIX = "@report ";
 
 	private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -28,7 +28,7 @@ public final class ReportLine {
 	 * @return the line, without a line break
 	 */
 	public static String write(Report report) {
-		return MARK + report.getClass().getSimpleName() + " " + JSON.writeValueAsString(report);
+		return PREFIX + report.getClass().getSimpleName() + " " + JSON.writeValueAsString(report);
 	}
 
 	/**
@@ -37,11 +37,11 @@ public final class ReportLine {
 	 * @return the report, or empty if the line is ordinary output
 	 */
 	public static Optional<Report> read(String line) {
-		int space = line.indexOf(' ', MARK.length());
-		if (!line.startsWith(MARK) || space < 0) {
+		int space = line.indexOf(' ', PREFIX.length());
+		if (!line.startsWith(PREFIX) || space < 0) {
 			return Optional.empty();
 		}
-		return Optional.ofNullable(TYPES.get(line.substring(MARK.length(), space)))
+		return Optional.ofNullable(TYPES.get(line.substring(PREFIX.length(), space)))
 			.map((type) -> JSON.readValue(line.substring(space + 1), type));
 	}
 

@@ -30,7 +30,7 @@ final class ChaosRun implements AutoCloseable {
 
 	private final List<ChaosNode> nodes = new ArrayList<>();
 
-	private final List<ClientSeat> seats = new ArrayList<>();
+	private final List<ClientRunner> runners = new ArrayList<>();
 
 	private final WellBeing cluster;
 
@@ -54,9 +54,9 @@ final class ChaosRun implements AutoCloseable {
 				this.nodes.add(new ChaosNode(address));
 			}
 			for (int i = 0; i < ChaosSettings.CLIENTS; i++) {
-				this.seats.add(new ClientSeat(i, this, ownNetwork && i == ChaosSettings.CUT_OFF_CLIENT));
+				this.runners.add(new ClientRunner(i, this, ownNetwork && i == ChaosSettings.CUT_OFF_CLIENT));
 			}
-			this.seats.forEach(ClientSeat::launch);
+			this.runners.forEach(ClientRunner::launch);
 		}
 		catch (RuntimeException | Error ex) {
 			close();
@@ -76,14 +76,14 @@ final class ChaosRun implements AutoCloseable {
 		List<PlannedFault> plan = FaultPlan.of(this.seed, this.nodes.size(), left, kinds);
 		Map<FaultKind, Integer> faults;
 		try (FaultPlanRunner nemesis = new FaultPlanRunner(new NodeFaults(this.nodes, this.cluster, this.seed),
-				new ClientFaults(this.seats, this.register))) {
+				new ClientFaults(this.runners, this.register))) {
 			faults = nemesis.carryOut(plan);
 		}
 		awaitProgress("after all faults");
 		if (orphans() == 0) {
 			throw new AssertionError("Whoever works has a session, so orphan keys could not be seen either");
 		}
-		this.seats.forEach(ClientSeat::stop);
+		this.runners.forEach(ClientRunner::stop);
 		Await.until("the sessions of killed clients have ended", () -> orphans(), (last) -> last == 0);
 		Duration taken = Duration.ofNanos(System.nanoTime() - this.startedAt);
 		return ChaosFigures.of(taken, faults, this.register, orphans());
@@ -96,9 +96,9 @@ final class ChaosRun implements AutoCloseable {
 	private void awaitProgress(String when) {
 		long terms = this.register.terms();
 		Await.until("a client becomes the leader " + when, () -> this.register.terms(), (last) -> last > terms);
-		for (ClientSeat seat : this.seats) {
-			long before = this.register.acquisitionsOf(seat.id());
-			Await.until(seat.id() + " gets a lock " + when, () -> this.register.acquisitionsOf(seat.id()),
+		for (ClientRunner runner : this.runners) {
+			long before = this.register.acquisitionsOf(runner.id());
+			Await.until(runner.id() + " gets a lock " + when, () -> this.register.acquisitionsOf(runner.id()),
 					(last) -> last > before);
 		}
 	}
@@ -125,7 +125,7 @@ final class ChaosRun implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.seats.forEach(ClientSeat::close);
+		this.runners.forEach(ClientRunner::close);
 		this.nodes.forEach(ChaosNode::close);
 		this.register.close();
 	}

@@ -10,14 +10,14 @@ import java.util.function.BooleanSupplier;
  */
 final class ClientFaults implements Faults {
 
-	private final List<ClientSeat> seats;
+	private final List<ClientRunner> runners;
 
 	private final GuardedRegister register;
 
 	private final BitSet busy = new BitSet();
 
-	ClientFaults(List<ClientSeat> seats, GuardedRegister register) {
-		this.seats = seats;
+	ClientFaults(List<ClientRunner> runners, GuardedRegister register) {
+		this.runners = runners;
 		this.register = register;
 	}
 
@@ -26,27 +26,27 @@ final class ClientFaults implements Faults {
 	 */
 	@Override
 	public boolean mayBegin(PlannedFault fault) {
-		return !this.busy.get(fault.target()) && this.busy.cardinality() < this.seats.size() - 1;
+		return !this.busy.get(fault.target()) && this.busy.cardinality() < this.runners.size() - 1;
 	}
 
 	@Override
 	public OngoingFault begin(PlannedFault fault) {
 		int index = fault.target();
 		this.busy.set(index);
-		ClientSeat seat = this.seats.get(index);
+		ClientRunner runner = this.runners.get(index);
 		return switch (fault.kind()) {
 			case PROCESS_PAUSE -> {
-				seat.jvm().pause();
-				yield ongoing(index, () -> true, seat.jvm()::resume);
+				runner.jvm().pause();
+				yield ongoing(index, () -> true, runner.jvm()::resume);
 			}
 			case PROCESS_KILL -> {
-				seat.jvm().kill();
-				yield ongoing(index, () -> true, seat::launch);
+				runner.jvm().kill();
+				yield ongoing(index, () -> true, runner::launch);
 			}
-			case PROCESS_PAUSE_BEFORE_WRITE -> pauseBeforeWrite(index, seat);
+			case PROCESS_PAUSE_BEFORE_WRITE -> pauseBeforeWrite(index, runner);
 			case NETWORK_CUT -> {
-				seat.network().cut();
-				yield ongoing(index, () -> true, seat.network()::mend);
+				runner.network().cut();
+				yield ongoing(index, () -> true, runner.network()::mend);
 			}
 			default -> throw new IllegalArgumentException("Not for a client: " + fault.kind());
 		};
@@ -56,14 +56,14 @@ final class ClientFaults implements Faults {
 	 * Wakes the process only when somebody else has written since, so that its own write
 	 * is stale for certain.
 	 */
-	private OngoingFault pauseBeforeWrite(int index, ClientSeat seat) {
-		CompletableFuture<PendingWrite> paused = seat.stumble().thenApply((write) -> {
-			seat.jvm().pause();
+	private OngoingFault pauseBeforeWrite(int index, ClientRunner runner) {
+		CompletableFuture<PendingWrite> paused = runner.stumble().thenApply((write) -> {
+			runner.jvm().pause();
 			return write;
 		});
 		return ongoing(index, () -> paused.isDone() && this.register.isStale(paused.join()), () -> {
-			seat.jvm().tell("go");
-			seat.jvm().resume();
+			runner.jvm().tell("go");
+			runner.jvm().resume();
 		});
 	}
 

@@ -49,7 +49,7 @@ class CheckpointTests {
 	}
 
 	@Test
-	void textIsReadWhicheverNodesAreDown() {
+	void valueIsReadWhicheverNodesAreDown() {
 		try (RedisQuorum quorum = RedisQuorum.shared(3);
 				FaultyNetwork network = FaultyNetwork.to(quorum);
 				Instance one = Instance.start("one", quorum);
@@ -95,7 +95,7 @@ class CheckpointTests {
 	}
 
 	@Test
-	void textThatIsTooLongIsRefused() {
+	void valueThatIsTooLongIsRefused() {
 		try (RedisQuorum quorum = RedisQuorum.shared(1);
 				Instance one = Instance.start("one", quorum);
 				Lease lease = one.tryAcquire(IMPORT).orElseThrow()) {

@@ -22,7 +22,7 @@ final class Regions {
 	private static final Pattern REGION = Pattern.compile("^\\s*// tag::([\\w-]+)\\[]\\n(.*?)^\\s*// end::\\1\\[]$",
 			Pattern.MULTILINE | Pattern.DOTALL);
 
-	private static final Pattern MARK = Pattern.compile("\\s*// (tag|end)::[\\w-]+\\[]");
+	private static final Pattern TAG = Pattern.compile("\\s*// (tag|end)::[\\w-]+\\[]");
 
 	private Regions() {
 	}
@@ -41,7 +41,7 @@ final class Regions {
 
 	private static String text(String lines) {
 		return lines.lines()
-			.filter((line) -> !MARK.matcher(line).matches())
+			.filter((line) -> !TAG.matcher(line).matches())
 			.collect(Collectors.joining("\n"))
 			.stripIndent()
 			// Around a tag that was taken out

@@ -68,16 +68,16 @@ public final class LockHistory {
 			requested(requested.lock());
 		}
 		else if (event instanceof LeaseEvent.Acquired acquired) {
-			note(HistoryEvent.Kind.WAITED, acquired.lock(), acquired.waited(), "");
+			record(HistoryEvent.Kind.WAITED, acquired.lock(), acquired.waited(), "");
 		}
 		else if (event instanceof LeaseEvent.Refused refused) {
-			note(HistoryEvent.Kind.WAITED, refused.lock(), refused.waited(), "");
+			record(HistoryEvent.Kind.WAITED, refused.lock(), refused.waited(), "");
 		}
 		else if (event instanceof LeaseEvent.Released released) {
-			note(HistoryEvent.Kind.HELD, released.lock(), released.held(), "");
+			record(HistoryEvent.Kind.HELD, released.lock(), released.held(), "");
 		}
 		else if (event instanceof LeaseEvent.Lost lost) {
-			note(HistoryEvent.Kind.HELD, lost.lock(), lost.held(), HistoryEvent.UNTIL_THE_NEXT);
+			record(HistoryEvent.Kind.HELD, lost.lock(), lost.held(), HistoryEvent.UNTIL_THE_NEXT);
 			add(new HistoryEvent(HistoryEvent.Kind.LOST, self(), now(), Duration.ZERO, lost.lock().toString(),
 					lost.cause().phrase()));
 		}
@@ -109,7 +109,7 @@ public final class LockHistory {
 		return this.jobs.containsKey(lock.name());
 	}
 
-	private void note(HistoryEvent.Kind kind, LockName lock, Duration duration, String detail) {
+	private void record(HistoryEvent.Kind kind, LockName lock, Duration duration, String detail) {
 		if (duration.compareTo(SHORTEST) >= 0 && !(kind == HistoryEvent.Kind.WAITED && isStoodByFor(lock))) {
 			Instant begin = now().minus(duration);
 			HistoryEvent.subjects(lock)

@@ -27,7 +27,7 @@ final class Timeline {
 		this.end = end;
 	}
 
-	void add(String instance, String look, Instant from, Instant to) {
+	void add(String instance, String cssClass, Instant from, Instant to) {
 		Instant start = from.isBefore(this.begin) ? this.begin : from;
 		String text = instance + " for " + DurationFormat.text(Duration.between(from, to));
 		double width = percent(start, to);
@@ -37,7 +37,7 @@ final class Timeline {
 			.formatted(Html.escape(instance));
 		this.bars.append(String.format(Locale.ROOT, """
 				<svg x="%.2f%%" width="%.2f%%" class="%s"><title>%s</title><rect width="100%%" height="100%%"/>\
-				%s</svg>""", percent(this.begin, start), width, look, Html.escape(text), label));
+				%s</svg>""", percent(this.begin, start), width, cssClass, Html.escape(text), label));
 		this.words.add(text);
 	}
 

@@ -62,9 +62,9 @@ class ArrayKeysTests {
 	@Test
 	void everyLegacyKeyIsOneThatEarlierVersionsLock() {
 		arrays().forEach((array) -> {
-			List<String> former = keys(array).legacyKeys();
-			earlierLock(array).ifPresentOrElse((lock) -> assertThat(former).isNotEmpty().isSubsetOf(lock.keys()),
-					() -> assertThat(former).isEmpty());
+			List<String> legacy = keys(array).legacyKeys();
+			earlierLock(array).ifPresentOrElse((lock) -> assertThat(legacy).isNotEmpty().isSubsetOf(lock.keys()),
+					() -> assertThat(legacy).isEmpty());
 		});
 	}
 
@@ -73,7 +73,7 @@ class ArrayKeysTests {
 		arrays().map(ArrayKeysTests::keys).forEach((keys) -> {
 			Stream<String> first = keys.legacyKeys()
 				.stream()
-				.map((former) -> LockName.of("files", List.of(former, keys.lock().keys().get(0))).keys().get(0));
+				.map((legacy) -> LockName.of("files", List.of(legacy, keys.lock().keys().get(0))).keys().get(0));
 			assertThat(first.distinct()).hasSizeLessThan(2);
 		});
 	}

@@ -37,7 +37,7 @@ final class InstanceRegistry {
 
 	private final TableLock lock;
 
-	private final DeadlockRetrier repeater;
+	private final DeadlockRetrier retrier;
 
 	private final Ticker ticker;
 
@@ -54,10 +54,10 @@ final class InstanceRegistry {
 
 	private long writesPausedUntil;
 
-	InstanceRegistry(InstanceRows instances, Dialect dialect, String prefix, DeadlockRetrier repeater, Ticker ticker) {
+	InstanceRegistry(InstanceRows instances, Dialect dialect, String prefix, DeadlockRetrier retrier, Ticker ticker) {
 		this.instances = instances;
 		this.lock = instances.lock();
-		this.repeater = repeater;
+		this.retrier = retrier;
 		this.ticker = ticker;
 		this.tablePauseNanos = (dialect == Dialect.POSTGRESQL) ? 0 : TABLE_PAUSE_NANOS;
 		this.blockedReason = "the table " + prefix + "instance or a row in it is locked, so instances that start now "
@@ -86,7 +86,7 @@ final class InstanceRegistry {
 			return patiently(statements);
 		}
 		try {
-			return this.repeater.briefly(statements);
+			return this.retrier.briefly(statements);
 		}
 		catch (SQLException ex) {
 			this.lock.requireTimeout(ex);
@@ -97,7 +97,7 @@ final class InstanceRegistry {
 
 	private <T> T patiently(DeadlockRetrier.Statements<T> statements) throws SQLException {
 		try {
-			return this.repeater.patiently(statements);
+			return this.retrier.patiently(statements);
 		}
 		catch (SQLException ex) {
 			throw DatabaseFailure.isLocked(ex) ? UnusableTablesException.forNow(this.blockedReason, ex) : ex;
@@ -119,7 +119,7 @@ final class InstanceRegistry {
 		}
 		if (!(writes ? blocksWrites() : blocksReads())) {
 			try {
-				return this.repeater.briefly(() -> ask(self, identity, own));
+				return this.retrier.briefly(() -> ask(self, identity, own));
 			}
 			catch (SQLException ex) {
 				this.lock.requireTimeout(ex);

@@ -71,7 +71,7 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final LockedRows lockedRows;
 
-	private final DeadlockRetrier repeater;
+	private final DeadlockRetrier retrier;
 
 	private final InstanceRegistry registry;
 
@@ -109,9 +109,9 @@ final class JdbcConnection implements WorkerConnection {
 		this.tables = SqlLeaseTables.on(connection, this.dialect, settings.tablePrefix(), rules, participant);
 		this.store = new LeaseStore(this.tables, rules);
 		this.lockedRows = new LockedRows(this.tables, ticker::nanos);
-		this.repeater = new DeadlockRetrier(ticker, settings.silence());
+		this.retrier = new DeadlockRetrier(ticker, settings.silence());
 		this.registry = new InstanceRegistry(this.tables.instances(), this.dialect, settings.tablePrefix(),
-				this.repeater, ticker);
+				this.retrier, ticker);
 		this.listing = new InstanceListing(this.tables.instances(), ticker, failures);
 		this.ticker = ticker;
 		this.silence = settings.silence();
@@ -162,7 +162,7 @@ final class JdbcConnection implements WorkerConnection {
 		TableSetup setup = new TableSetup(this.connection, this.dialect, this.tables, settings,
 				this.reconnectState.restoreDetector());
 		try {
-			this.repeater.patiently(() -> join(setup));
+			this.retrier.patiently(() -> join(setup));
 		}
 		catch (SQLException ex) {
 			throw DatabaseFailure.isLocked(ex) ? UnusableTablesException.forNow(lockedTables(), ex) : ex;

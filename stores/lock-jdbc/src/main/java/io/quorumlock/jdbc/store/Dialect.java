@@ -194,7 +194,8 @@ public enum Dialect {
 	 * It is also true if that is not known.
 	 */
 	String waiterListens() {
-		return (this == POSTGRESQL) ? "w.id is null or " + PostgresLeaseTables.isMarked("w.reply_channel") : "true";
+		return (this == POSTGRESQL) ? "w.id is null or " + PostgresLeaseTables.hasAdvisoryLock("w.reply_channel")
+				: "true";
 	}
 
 	/** Returns the clause that share-locks the rows of a query. */

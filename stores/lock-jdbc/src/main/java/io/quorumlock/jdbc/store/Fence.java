@@ -222,13 +222,13 @@ public final class Fence {
 	}
 
 	/** Like {@link #compare}, and remembers a token with which the transaction enters. */
-	private @Nullable Outcome read(FenceEntry entry, FenceGuard guard, String key, long token, boolean mark)
+	private @Nullable Outcome read(FenceEntry entry, FenceGuard guard, String key, long token, boolean setsSavepoint)
 			throws SQLException {
 		Outcome outcome = compare(entry, guard, key, token);
 		if (outcome == Outcome.ENTERED) {
 			noteRaised(entry.table(), key, token);
-			if (mark) {
-				entry.mark();
+			if (setsSavepoint) {
+				entry.setSavepoint();
 			}
 		}
 		return outcome;
@@ -307,19 +307,24 @@ public final class Fence {
 		String row = guard.condition().isEmpty() ? "values (?, ?)" : "select ?, ?"
 				+ ((entry.dialect() == Dialect.POSTGRESQL) ? "" : " from dual") + " where " + guard.condition();
 		return switch (entry.dialect()) {
-			case POSTGRESQL -> entry.change(guard.before() + "insert into lock_fence as f (token, name) " + row
-					+ " on conflict (name) " + "do update set token = excluded.token, raised_at = current_timestamp "
-					+ "where f.token < excluded.token" + ((entry.state() == State.NEW) ? "; " + FenceEntry.MARK : ""),
+			case POSTGRESQL -> entry.change(
+					guard.before() + "insert into lock_fence as f (token, name) " + row + " on conflict (name) "
+							+ "do update set token = excluded.token, raised_at = current_timestamp "
+							+ "where f.token < excluded.token"
+							+ ((entry.state() == State.NEW) ? "; " + FenceEntry.SET_SAVEPOINT : ""),
 					guard.after(token, key)) > 0;
 			// One statement: with two, transactions would lock the gap for a new name and
 			// block each other there
 			case MYSQL,
 					MARIADB ->
-				entry.change("insert into lock_fence (token, name) " + row + " on duplicate key update "
-						+ "raised_at = if(token < values(token), current_timestamp, raised_at), "
-						+ "token = greatest(token, values(token))", guard.after(token, key)) > 1 && entry.mark();
+				entry
+					.change("insert into lock_fence (token, name) " + row + " on duplicate key update "
+							+ "raised_at = if(token < values(token), current_timestamp, raised_at), "
+							+ "token = greatest(token, values(token))", guard.after(token, key)) > 1
+						&& entry.setSavepoint();
 			case H2 -> (entry.change("update lock_fence set raised_at = current_timestamp, token = ? where name = ? "
-					+ "and token < " + token, List.of(token, key)) > 0 || insert(entry, key, token)) && entry.mark();
+					+ "and token < " + token, List.of(token, key)) > 0 || insert(entry, key, token))
+					&& entry.setSavepoint();
 		};
 	}
 

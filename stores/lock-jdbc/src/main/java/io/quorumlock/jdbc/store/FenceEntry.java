@@ -25,17 +25,17 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 	/** The savepoint between raising the tokens and the work of a new transaction. */
 	static final String BEGINNING = "begun_under_lock";
 
-	static final String MARK = "savepoint " + BEGINNING;
+	static final String SET_SAVEPOINT = "savepoint " + BEGINNING;
 
 	FenceEntry(String table, Connection connection, State state, int seconds) throws SQLException {
 		this(table, connection, Dialect.of(connection), state, seconds);
 	}
 
 	/** Sets the savepoint if the transaction is new, and returns {@code true}. */
-	boolean mark() throws SQLException {
+	boolean setSavepoint() throws SQLException {
 		if (this.state == State.NEW) {
 			try (Statement statement = this.connection.createStatement()) {
-				statement.execute(MARK);
+				statement.execute(SET_SAVEPOINT);
 			}
 		}
 		return true;

@@ -147,9 +147,9 @@ final class LeaseStatements {
 				+ "n.started_at, n.votes_from, n.longest_lease, n.server as run, " + dialect.server()
 				+ " as genuine_run, " + "n.written_by as node_origin, " + dialect.writtenBy()
 				+ " as genuine_node_origin, "
-				+ "m.fence as names_marked, m.successor as cause, m.next_session_id as names_origin, "
+				+ "m.fence as names_marker, m.successor as cause, m.next_session_id as names_origin, "
 				+ dialect.origin("m", "name", prefix) + " as genuine_names_origin, "
-				+ "g.incarnation as sessions_marked, g.holder as sessions_origin, "
+				+ "g.incarnation as sessions_marker, g.holder as sessions_origin, "
 				+ dialect.origin("g", "session", prefix) + " as genuine_sessions_origin, "
 				+ "l.session_id, l.lease, l.token, l.successor, l.fence, l.fence_kept_until, l.queue, "
 				+ "l.queue_kept_until, l.texts, l.version, " + session("a", "asking") + ", " + session("o", "owning")

@@ -95,7 +95,7 @@ public class LeaseStore {
 	/** The names that other callers are known to wait for. */
 	private final Set<String> wanted = ConcurrentHashMap.newKeySet();
 
-	final ContendedNames oftenTaken = new ContendedNames();
+	final ContendedNames contendedNames = new ContendedNames();
 
 	public LeaseStore(LeaseTables tables, NodeRules rules) {
 		this.tables = tables;
@@ -240,7 +240,7 @@ public class LeaseStore {
 			List<Operation> operations = new ArrayList<>(merged.size());
 			merged.forEach((each) -> operations.add(each.first()));
 			Set<Operation> left = Set.of();
-			if (this.oftenTaken.expects(operations)) {
+			if (this.contendedNames.expects(operations)) {
 				List<StoredState> states = this.tables.acquireOrRead(operations, connection);
 				if (!states.isEmpty()) {
 					new NameWriteBatch(this, this.tables, this.rules, operations.get(0).session(), connection)

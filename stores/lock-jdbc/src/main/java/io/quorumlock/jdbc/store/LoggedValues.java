@@ -77,7 +77,7 @@ public final class LoggedValues {
 			where not exists (select 1 from lock_text where name = '' and token = ?)
 			""".replace("PAGE", Integer.toString(LeaseStatements.PAGE));
 
-	private static final String NOTE_SEARCH = "update lock_text set token = ? where name = '' and " + WITHOUT_WAITING;
+	private static final String RECORD_SEARCH = "update lock_text set token = ? where name = '' and " + WITHOUT_WAITING;
 
 	private final SqlRunner runner;
 
@@ -141,7 +141,7 @@ public final class LoggedValues {
 						merge(MERGE.replace(" skip locked", ""), ahead);
 						continue;
 					}
-					this.runner.prepare(NOTE_SEARCH, incarnation).executeUpdate();
+					this.runner.prepare(RECORD_SEARCH, incarnation).executeUpdate();
 				}
 				this.searchedIncarnation = incarnation;
 			}

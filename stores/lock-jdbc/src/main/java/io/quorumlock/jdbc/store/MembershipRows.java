@@ -49,10 +49,10 @@ final class MembershipRows {
 
 	static final String TURNOVER = "split_part(r.reply_channel, ' ', 3)::int8";
 
-	static final String COLUMNS = ", r.incarnation as roll_incarnation, r.holder as roll_head, "
-			+ "r.connection_number as roll_good_until, r.reply_channel as roll_counts, "
+	static final String COLUMNS = ", r.incarnation as view_incarnation, r.holder as view_head, "
+			+ "r.connection_number as view_good_until, r.reply_channel as view_counts, "
 			+ "e.incarnation as entry_incarnation, " + ENTERED_AT + " as entry_entered_at, "
-			+ "e.connection_number as entry_roll, e.expires_at as entry_expires_at";
+			+ "e.connection_number as entry_view, e.expires_at as entry_expires_at";
 
 	/** Joins the view, and the entry whose id is the parameter. */
 	static final String JOINS = " left join lock_session r on r.id = " + VIEW + " left join lock_session e on e.id = ?";
@@ -94,9 +94,9 @@ final class MembershipRows {
 
 	/** Returns the view, or {@code null} if there is none that this version can read. */
 	static @Nullable StoredMembershipView readView(ResultSet row) throws SQLException {
-		long incarnation = row.getLong("roll_incarnation");
-		long goodUntil = row.getLong("roll_good_until");
-		return LineCodec.read(LineCodec.join(row.getString("roll_head"), row.getString("roll_counts")), (fields) -> {
+		long incarnation = row.getLong("view_incarnation");
+		long goodUntil = row.getLong("view_good_until");
+		return LineCodec.read(LineCodec.join(row.getString("view_head"), row.getString("view_counts")), (fields) -> {
 			if (!fields.next().equals(FORMAT)) {
 				return null;
 			}
@@ -111,7 +111,7 @@ final class MembershipRows {
 	static @Nullable MembershipEntry readEntry(ResultSet row) throws SQLException {
 		long incarnation = row.getLong("entry_incarnation");
 		return row.wasNull() ? null : new MembershipEntry(incarnation, row.getLong("entry_entered_at"),
-				row.getLong("entry_roll"), row.getLong("entry_expires_at"));
+				row.getLong("entry_view"), row.getLong("entry_expires_at"));
 	}
 
 }

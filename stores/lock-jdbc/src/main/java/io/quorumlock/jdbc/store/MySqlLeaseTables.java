@@ -214,38 +214,38 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	/** Ends the incarnation if this server may lack what the former one has stored. */
 	private void noticeOtherServer() throws SQLException {
-		MarkedServer marked = readMarkedServer();
-		if (marked == null) {
+		ServerOfMarkers server = readServerOfMarkers();
+		if (server == null) {
 			return;
 		}
-		long place = marked.presentPlace();
-		boolean hasMoved = place != marked.place() && place != ServerIdentity.NO_PLACE
-				&& marked.place() != ServerIdentity.NO_PLACE;
-		boolean wasRestarted = marked.startedAt() != marked.presentStart();
+		long place = server.presentPlace();
+		boolean hasMoved = place != server.place() && place != ServerIdentity.NO_PLACE
+				&& server.place() != ServerIdentity.NO_PLACE;
+		boolean wasRestarted = server.startedAt() != server.presentStart();
 		if (hasMoved || wasRestarted) {
-			requireWriter(marked.reader());
+			requireWriter(server.reader());
 		}
-		if (hasMoved || (wasRestarted && !marked.isDurable())) {
+		if (hasMoved || (wasRestarted && !server.isDurable())) {
 			// The next operation finds that the server is another one
 			this.runner.prepare(
 					"update lock_node set server = '' where exists (select 1 from lock_name m, lock_session g where "
 							+ "m.name = '' and m.lease = ? and g.id = '' and g.connection_number = ?)",
-					marked.startedAt(), marked.place())
+					server.startedAt(), server.place())
 				.executeUpdate();
 		}
 		this.runner
-			.prepare("update lock_name set lease = ?, token = ? where name = '' and lease = ?", marked.presentStart(),
-					marked.isDurable(), marked.startedAt())
+			.prepare("update lock_name set lease = ?, token = ? where name = '' and lease = ?", server.presentStart(),
+					server.isDurable(), server.startedAt())
 			.executeUpdate();
 	}
 
-	private @Nullable MarkedServer readMarkedServer() throws SQLException {
+	private @Nullable ServerOfMarkers readServerOfMarkers() throws SQLException {
 		try (ResultSet row = this.runner
 			.prepare("select m.lease, m.token, g.connection_number, " + this.started + " as started, " + DURABLE
 					+ " as durable, " + this.identity + " from lock_name m, lock_session g "
 					+ "where m.name = '' and g.id = ''")
 			.executeQuery()) {
-			return row.next() ? new MarkedServer(row.getLong("lease"), row.getLong("connection_number"),
+			return row.next() ? new ServerOfMarkers(row.getLong("lease"), row.getLong("connection_number"),
 					row.getBoolean("token") && row.getBoolean("durable"), row.getLong("started"),
 					ServerIdentity.digest(row.getString("place")), row.getString("process")) : null;
 		}
@@ -271,7 +271,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	 * @param presentPlace the place of the answering server
 	 * @param reader the answering server
 	 */
-	private record MarkedServer(long startedAt, long place, boolean isDurable, long presentStart, long presentPlace,
+	private record ServerOfMarkers(long startedAt, long place, boolean isDurable, long presentStart, long presentPlace,
 			String reader) {
 	}
 

@@ -34,7 +34,7 @@ public final class NameColumn {
 	 * the database cannot store, or ends with a blank, which MySQL ignores.
 	 */
 	static String of(String name, Connection connection) throws SQLException {
-		String storable = replaceForeign(name, connection, (mark) -> "?");
+		String storable = replaceForeign(name, connection, (character) -> "?");
 		if (name.length() <= MAX_LENGTH && name.indexOf('\0') < 0 && !name.endsWith(" ") && storable.equals(name)) {
 			return name;
 		}
@@ -52,7 +52,7 @@ public final class NameColumn {
 	 * escaped.
 	 */
 	static String escapeForeign(String text, Connection connection) throws SQLException {
-		return replaceForeign(text, connection, (mark) -> "\\u%04x".formatted(mark));
+		return replaceForeign(text, connection, (character) -> "\\u%04x".formatted(character));
 	}
 
 	/** Reverses the escaping of a message or a saved value. */
@@ -66,9 +66,11 @@ public final class NameColumn {
 	private static String replaceForeign(String text, Connection connection, IntFunction<String> replacement)
 			throws SQLException {
 		CharsetEncoder encoder = isAscii(text) ? null : encoder(connection);
-		return (encoder == null) ? text : text.chars()
-			.mapToObj((mark) -> encoder.canEncode((char) mark) ? Character.toString(mark) : replacement.apply(mark))
-			.collect(Collectors.joining());
+		return (encoder == null) ? text
+				: text.chars()
+					.mapToObj((character) -> encoder.canEncode((char) character) ? Character.toString(character)
+							: replacement.apply(character))
+					.collect(Collectors.joining());
 	}
 
 	// A loop instead of a stream, because this runs for each name of each statement

@@ -117,7 +117,7 @@ final class NameWriteBatch {
 				node.assume(next);
 				needsAsker |= needsAsker(operation);
 			}
-			this.store.oftenTaken.note(operation, decision.answer());
+			this.store.contendedNames.note(operation, decision.answer());
 			answers.add(decision.answer());
 			messages.addAll(decision.messages());
 		}

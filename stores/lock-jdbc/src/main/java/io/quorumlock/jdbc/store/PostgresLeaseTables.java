@@ -171,7 +171,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		return "select pg_advisory_lock_shared(hashtextextended(" + name + ", 0))";
 	}
 
-	static String isMarked(String channel) {
+	static String hasAdvisoryLock(String channel) {
 		return "exists (select 1 from pg_locks k where k.locktype = 'advisory' and k.objsubid = 1 and "
 				+ "(cast(k.classid as bigint) << 32 | cast(k.objid as bigint)) = hashtextextended(" + channel + ", 0))";
 	}
@@ -240,7 +240,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 */
 	@Override
 	public boolean listens(String replyChannel) throws SQLException {
-		return this.pooled || this.runner.isTrue(isMarked("cast(? as text)"), replyChannel);
+		return this.pooled || this.runner.isTrue(hasAdvisoryLock("cast(? as text)"), replyChannel);
 	}
 
 	@Override

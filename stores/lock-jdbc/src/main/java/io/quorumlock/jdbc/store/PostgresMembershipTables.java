@@ -68,8 +68,7 @@ final class PostgresMembershipTables extends SqlStatusTables {
 				else exists (select 1 from lock_session s where s.id like '@entry:%'
 					and split_part(s.holder, ' ', 6) <> 'left' and IS_ALIVE)
 				end as has_legacy_entries
-			"""
-		.replace("IS_CURRENT", MembershipRows.IS_CURRENT)
+			""".replace("IS_CURRENT", MembershipRows.IS_CURRENT)
 		.replace("UNGUARDED", UNGUARDED)
 		.replace("IS_SESSION", IS_SESSION)
 		.replace("TAKES_PART", SessionId.IN_ROLL_CALL)
@@ -91,7 +90,7 @@ final class PostgresMembershipTables extends SqlStatusTables {
 		.replace("CLOCK", Dialect.POSTGRESQL.clockMicros())
 		.replace("ENTERED_AT", MembershipRows.ENTERED_AT);
 
-	private static final String NOTE_UNGUARDED = "insert into lock_session (id, holder, reply_channel, incarnation, "
+	private static final String RECORD_UNGUARDED = "insert into lock_session (id, holder, reply_channel, incarnation, "
 			+ "connection_number, expires_at) values (" + UNGUARDED + ", '" + MembershipRows.FORMAT + "', '', 0, 0, "
 			+ Long.MAX_VALUE + ") on conflict do nothing";
 
@@ -166,7 +165,7 @@ final class PostgresMembershipTables extends SqlStatusTables {
 	@Override
 	void beforeOpening(SessionId id) throws SQLException {
 		if (!id.isInRollCall()) {
-			this.runner.change(NOTE_UNGUARDED);
+			this.runner.change(RECORD_UNGUARDED);
 		}
 	}
 

@@ -51,7 +51,7 @@ final class PresenceLock {
 	/** Returns whether a connection has called {@link #show()}. */
 	boolean isShown() throws SQLException {
 		return switch (this.dialect) {
-			case POSTGRESQL -> this.runner.isTrue(PostgresLeaseTables.isMarked(SHARED_NAME));
+			case POSTGRESQL -> this.runner.isTrue(PostgresLeaseTables.hasAdvisoryLock(SHARED_NAME));
 			case MYSQL,
 					MARIADB ->
 				isTrueOrRefused(IntStream.rangeClosed(1, NAMED_LOCKS)

@@ -32,8 +32,8 @@ class SqlStatusTables implements StatusTables {
 	/** The condition that the row {@code i} is an instance that has its locks here. */
 	static final String IS_MEMBER = "i.namespace <> '' and i.format not like '" + InstanceRows.ELSEWHERE + "%'";
 
-	static final String METADATA_COLUMNS = ", t.incarnation as notes_incarnation, t.holder as notes_guards, "
-			+ "t.connection_number as notes_held_until, t.reply_channel as notes_sealable_from";
+	static final String METADATA_COLUMNS = ", t.incarnation as metadata_incarnation, t.holder as metadata_guards, "
+			+ "t.connection_number as metadata_held_until, t.reply_channel as metadata_flaggable_from";
 
 	static final String METADATA_JOIN = " left join lock_session t on t.id = " + METADATA;
 
@@ -89,9 +89,9 @@ class SqlStatusTables implements StatusTables {
 	}
 
 	static @Nullable StoredNodeMetadata readMetadata(ResultSet row) throws SQLException {
-		String guards = row.getString("notes_guards");
-		return (guards != null) ? new StoredNodeMetadata(row.getLong("notes_incarnation"), guards,
-				row.getLong("notes_held_until"), row.getString("notes_sealable_from")) : null;
+		String guards = row.getString("metadata_guards");
+		return (guards != null) ? new StoredNodeMetadata(row.getLong("metadata_incarnation"), guards,
+				row.getLong("metadata_held_until"), row.getString("metadata_flaggable_from")) : null;
 	}
 
 	/**

@@ -57,7 +57,7 @@ final class StoredRows {
 			throws SQLException {
 		String nodeOrigin = row.getString((protocolFlag != ProtocolFlag.NONE) ? "genuine_node_origin" : "node_origin");
 		boolean complete = row.getString("names_origin") != null && row.getString("sessions_origin") != null
-				&& row.getLong("names_marked") <= startedAt && row.getLong("sessions_marked") <= startedAt;
+				&& row.getLong("names_marker") <= startedAt && row.getLong("sessions_marker") <= startedAt;
 		return complete
 				? new IncarnationMarker(startedAt, row.getString("run"),
 						String.join(" ", row.getString("names_origin"), row.getString("sessions_origin"), nodeOrigin))

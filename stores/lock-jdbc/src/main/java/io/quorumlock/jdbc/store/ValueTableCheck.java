@@ -15,7 +15,7 @@ public final class ValueTableCheck {
 	 * Asks the catalog, because a query of a missing table would leave an error in the
 	 * server's log.
 	 */
-	private static final String LOOK = """
+	private static final String CHECK = """
 			select n.relnamespace::regnamespace::text, case
 				when t.oid is null and exists (select 1 from pg_publication_tables p, pg_class u
 					where u.oid = to_regclass('lock_usage') and p.tablename = u.relname
@@ -53,7 +53,7 @@ public final class ValueTableCheck {
 	/** Asks the database for the state of the table. */
 	public State check() throws SQLException {
 		State found;
-		try (ResultSet row = this.runner.prepare(LOOK).executeQuery()) {
+		try (ResultSet row = this.runner.prepare(CHECK).executeQuery()) {
 			row.next();
 			this.schema = row.getString(1);
 			found = State.valueOf(row.getString(2));

@@ -104,7 +104,7 @@ final class WriterRows implements FenceRows {
 				return outcome;
 			}
 		}
-		entry.mark();
+		entry.setSavepoint();
 		return Outcome.ENTERED;
 	}
 
@@ -133,7 +133,7 @@ final class WriterRows implements FenceRows {
 		if (outcome == Outcome.ENTERED) {
 			this.fence.noteRaised(entry.table(), this.rows.get(0).key(), this.rows.get(0).token());
 			if (!isPostgres) {
-				entry.mark();
+				entry.setSavepoint();
 			}
 		}
 		return outcome;

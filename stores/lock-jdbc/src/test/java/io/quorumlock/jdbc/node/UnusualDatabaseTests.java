@@ -48,7 +48,7 @@ class UnusualDatabaseTests {
 				bob.acquire(LeaseRequest.of("city", "Köln")).close();
 				assertThat(bob.tryAcquire(LeaseRequest.of("city", "東京"))).isEmpty();
 				CompletionStage<Lease> next = bob.acquireAsync(LeaseRequest.of("city", "東京"));
-				requireAnyTextIsSaved(held.checkpoint("page"));
+				requireAnyValueIsSaved(held.checkpoint("page"));
 				held.close();
 				next.toCompletableFuture().join().close();
 				assertThat(new Fence("lock_").enter(connection, Fence.State.RUNNING, "shop/city/東京", 1, 1))
@@ -60,7 +60,7 @@ class UnusualDatabaseTests {
 		}
 	}
 
-	private static void requireAnyTextIsSaved(Checkpoint checkpoint) {
+	private static void requireAnyValueIsSaved(Checkpoint checkpoint) {
 		List<String> parts = List.of("\\", "u", "20ac", "€", "ö", "😀", " ", "\n", "\0", "$1");
 		Random random = new Random(Cases.seed());
 		for (int i = 0; i < Cases.count(20, 100); i++) {

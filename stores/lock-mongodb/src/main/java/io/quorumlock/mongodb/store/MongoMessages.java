@@ -94,7 +94,7 @@ final class MongoMessages {
 	 */
 	void listen(Runnable started, Consumer<String> listener) {
 		create();
-		boolean wasMarked = isMarked();
+		boolean hadMarker = hasMarker();
 		// This document separates old messages from new ones. It also keeps the cursor
 		// alive, which the server would close at once on an empty collection
 		BsonObjectId beginning = new BsonObjectId();
@@ -110,13 +110,13 @@ final class MongoMessages {
 			}
 			while (old != null && !beginning.equals(old.get("_id")));
 			started.run();
-			follow(cursor, wasMarked, listener);
+			follow(cursor, hadMarker, listener);
 		}
 	}
 
-	private void follow(MongoCursor<BsonDocument> cursor, boolean wasMarked, Consumer<String> listener) {
+	private void follow(MongoCursor<BsonDocument> cursor, boolean hadMarker, Consumer<String> listener) {
 		long checkedAt = Ticker.system().nanos();
-		boolean marked = wasMarked;
+		boolean isPresent = hadMarker;
 		try {
 			while (!this.client.isClosed() && (cursor.available() > 0 || cursor.getServerCursor() != null)) {
 				BsonDocument message = cursor.tryNext();
@@ -124,10 +124,10 @@ final class MongoMessages {
 					listener.accept(message.getString("t").getValue());
 				}
 				if (Ticker.system().nanos() - checkedAt > MARKER_CHECK_NANOS) {
-					boolean before = marked;
-					marked = isMarked();
+					boolean before = isPresent;
+					isPresent = hasMarker();
 					// A cursor outlives a step-down, but would get its messages late
-					if ((before && !marked) || this.client.processOfPrimary(cursor.getServerAddress()).isEmpty()) {
+					if ((before && !isPresent) || this.client.processOfPrimary(cursor.getServerAddress()).isEmpty()) {
 						return;
 					}
 					checkedAt = Ticker.system().nanos();
@@ -145,7 +145,7 @@ final class MongoMessages {
 		}
 	}
 
-	private boolean isMarked() {
+	private boolean hasMarker() {
 		return this.records.find(Filters.eq("_id", RecordStore.MARKER)).first() != null;
 	}
 

@@ -19,10 +19,10 @@ final class RecordCodec {
 
 	private static final String FORMAT = "v1";
 
-	private final Iterator<String> words;
+	private final Iterator<String> remaining;
 
-	private RecordCodec(List<String> words) {
-		this.words = words.iterator();
+	private RecordCodec(List<String> remaining) {
+		this.remaining = remaining.iterator();
 	}
 
 	/** Joins strings and numbers. */
@@ -42,7 +42,7 @@ final class RecordCodec {
 	 */
 	static <T> T read(String text, String kind, Function<RecordCodec, T> reader) {
 		RecordCodec fields = new RecordCodec(Arrays.asList(text.split(" ", -1)));
-		if (fields.words.next().equals(FORMAT)) {
+		if (fields.remaining.next().equals(FORMAT)) {
 			try {
 				T result = reader.apply(fields);
 				if (!fields.hasMore()) {
@@ -60,15 +60,15 @@ final class RecordCodec {
 	}
 
 	boolean hasMore() {
-		return this.words.hasNext();
+		return this.remaining.hasNext();
 	}
 
 	String string() {
-		return URLDecoder.decode(this.words.next(), StandardCharsets.UTF_8);
+		return URLDecoder.decode(this.remaining.next(), StandardCharsets.UTF_8);
 	}
 
 	long number() {
-		return Long.parseLong(this.words.next());
+		return Long.parseLong(this.remaining.next());
 	}
 
 }

@@ -112,7 +112,7 @@ class RecordVoterTests {
 	}
 
 	@Test
-	void textBeyondTheLimitOfARecordIsRefusedUntilOthersExpire() {
+	void valueBeyondTheLimitOfARecordIsRefusedUntilOthersExpire() {
 		this.a.acquire(A, 5);
 		List<Answer> answers = this.a.run(1, IntStream.range(0, 70).mapToObj((i) -> save("n", "key" + i)).toList());
 		assertThat(answers.subList(0, 60)).containsOnly(new Answer.Ok());

@@ -54,11 +54,11 @@ final class DeadConnectionDetector {
 	void sent() {
 		this.owed++;
 		if (this.timer == null) {
-			watch();
+			setTimer();
 		}
 	}
 
-	private void watch() {
+	private void setTimer() {
 		this.heard = false;
 		boolean doubts = this.doubtNanos < this.limitNanos;
 		this.timer = doubts ? this.timers.schedule(this.doubtNanos, this::doubt)
@@ -101,7 +101,7 @@ final class DeadConnectionDetector {
 			return;
 		}
 		if (this.heard) {
-			watch();
+			setTimer();
 		}
 		else {
 			this.tooLong.run();

@@ -50,7 +50,7 @@ class LeaseScriptContractTests extends LeaseNodeContract {
 
 	private final BatchCodec codec = new BatchCodec(this.settings);
 
-	private int marks;
+	private int markers;
 
 	RedisServer server() {
 		return RedisServer.shared();
@@ -134,7 +134,7 @@ class LeaseScriptContractTests extends LeaseNodeContract {
 
 	@Override
 	protected List<String> heard() {
-		String marker = MARKER + " " + ++this.marks;
+		String marker = MARKER + " " + ++this.markers;
 		String last = REPLY_CHANNELS.get(0) + " " + marker;
 		submit(List.of(new Operation.Announce(REPLY_CHANNELS.get(0), marker)));
 		Await.until("all is heard", () -> this.told, (seen) -> seen.contains(last));

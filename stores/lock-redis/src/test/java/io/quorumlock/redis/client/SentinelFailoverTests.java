@@ -87,7 +87,7 @@ class SentinelFailoverTests {
 	}
 
 	@Test
-	void instancesFollowWhicheverOfThreeSentinelsTheyWatch() throws Exception {
+	void instancesFollowWhicheverOfThreeSentinelsTheyListenTo() throws Exception {
 		List<RedisSentinel> sentinels = List.of(sentinel(), sentinel(), sentinel());
 		for (int i = 0; i < sentinels.size(); i++) {
 			RedisSentinel first = sentinels.get(i);

@@ -74,7 +74,7 @@ class DeadConnectionDetectorTests {
 	}
 
 	@Test
-	void batchSentAfterIdlenessIsWatched() {
+	void batchSentAfterIdlenessIsMonitored() {
 		this.detector.sent();
 		this.detector.answered();
 		this.timers.advance(Duration.ofSeconds(1));

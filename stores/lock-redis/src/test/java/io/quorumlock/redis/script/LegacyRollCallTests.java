@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LegacyRollCallTests extends OnVotingServer {
 
-	private static final String FORMER = ScriptClock.readBy(Pattern.compile("^-- include (\\S+)$", Pattern.MULTILINE)
+	private static final String LEGACY = ScriptClock.readBy(Pattern.compile("^-- include (\\S+)$", Pattern.MULTILINE)
 		.matcher(LeaseScript.read("released-0.4/lease-node.lua"))
 		.replaceAll((line) -> Matcher.quoteReplacement(LeaseScript.read("released-0.4/" + line.group(1)))));
 
@@ -134,7 +134,7 @@ class LegacyRollCallTests extends OnVotingServer {
 	private String former(String... operation) {
 		List<String> arguments = new ArrayList<>(List.of("1", "3600000000", "60000000", "run-1", "1"));
 		arguments.addAll(List.of(operation));
-		List<Object> answers = redis.eval(FORMER, ScriptOutputType.MULTI, new String[] { LeaseScript.KEY },
+		List<Object> answers = redis.eval(LEGACY, ScriptOutputType.MULTI, new String[] { LeaseScript.KEY },
 				this.clock.stamp(arguments.toArray(String[]::new)));
 		return (String) answers.get(0);
 	}

@@ -111,7 +111,7 @@ class RollCallScriptTests extends OnVotingServer {
 	}
 
 	@Test
-	void metadataThatAreNotOursCountAsMissing() {
+	void metadataThatIsNotOursCountsAsMissing() {
 		redis.hset(LeaseScript.KEY, "notes", "garbage");
 		requireUnflaggedForADay();
 	}

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
  * with and without it, on one server that waits for its disk.
  */
 @RealTime
-class LoggedTextsMeasurement {
+class LoggedValuesMeasurement {
 
 	private static final int ROUNDS = 101;
 
@@ -35,8 +35,8 @@ class LoggedTextsMeasurement {
 		try (PostgresServer server = PostgresServer.start();
 				QuorumLockManager with = connect(server, "logged_", true);
 				QuorumLockManager without = connect(server, "former_", false)) {
-			compare("A lock that saves nothing", LoggedTextsMeasurement::lock, with, without);
-			compare("A save", LoggedTextsMeasurement::save, with, without);
+			compare("A lock that saves nothing", LoggedValuesMeasurement::lock, with, without);
+			compare("A save", LoggedValuesMeasurement::save, with, without);
 			compare("A lock beside a thread that saves without a pause", (locks) -> {
 				CompletableFuture<Double> saving = CompletableFuture.supplyAsync(() -> save(locks));
 				double micros = lock(locks);

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The two copies of the saved values on PostgreSQL. A store that has not looked for the
  * logged table stands for version 0.4.
  */
-class LoggedTextsTests extends TimedPostgres {
+class LoggedValuesTests extends TimedPostgres {
 
 	private static final SessionId ANN = new SessionId("ann");
 

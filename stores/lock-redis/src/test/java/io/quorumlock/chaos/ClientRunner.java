@@ -8,10 +8,10 @@ import io.quorumlock.testkit.junit.RealTime;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The place of one client: who sits there is killed now and then, and another takes over.
+ * Runs one client at a time. The client is killed now and then, and another takes over.
  */
 @RealTime
-final class ClientSeat implements AutoCloseable {
+final class ClientRunner implements AutoCloseable {
 
 	private final int index;
 
@@ -27,7 +27,7 @@ final class ClientSeat implements AutoCloseable {
 
 	private int launches;
 
-	ClientSeat(int index, ChaosRun run, boolean ownNetwork) {
+	ClientRunner(int index, ChaosRun run, boolean ownNetwork) {
 		this.index = index;
 		this.run = run;
 		this.ownNetwork = ownNetwork;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Properties of the texts of records, and the stored format itself. */
-class RecordTextTests {
+class RecordCodecTests {
 
 	private static final String[] PIECES = { "a", "Z", "0", " ", "+", "%", "%2", "#", "/", "\n", "\0", "ä", "日", "😀",
 			"v2", "-" };

@@ -22,7 +22,7 @@ import org.postgresql.ds.PGSimpleDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** How the tables of version 0.4 get the table of logged values. */
-class TextTableTests {
+class ValueTableTests {
 
 	private static final SessionId ANN = new SessionId("ann");
 
