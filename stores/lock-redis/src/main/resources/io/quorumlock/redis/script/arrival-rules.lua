@@ -2,7 +2,7 @@
 -- Only Redis needs these rules, so they have no counterpart in Java. They have these fields:
 --
 -- failover   the id of the data that this server got when it was promoted, the time by which Sentinel will have demoted
---            the former primary, and the time before which no roll call may lift a quarantine (in microseconds)
+--            the former primary, and the time before which no roll call may end a quarantine (in microseconds)
 -- replaced   the incarnation that began because an instance has left this server for a new primary
 -- successor  the incarnation in which an instance has told that the former server was gone before this process started
 local function arrival_rules()
@@ -11,15 +11,15 @@ local function arrival_rules()
 	-- How long an idle instance may send nothing to a server that is running.
 	local idle_micros = 20000000
 
-	local function note_failover(is_another, is_former_running)
-		local data, demoted, lift_from = match(redis.call('HGET', key, 'failover') or '', '^(%x+) (%d+) (%d+)$')
+	local function record_failover(is_another, is_former_running)
+		local data, demoted, early_end_from = match(redis.call('HGET', key, 'failover') or '', '^(%x+) (%d+) (%d+)$')
 		if is_another or data ~= data_id then
-			demoted, lift_from = text(tonumber(status.began) + demotion_micros), '0'
+			demoted, early_end_from = text(tonumber(status.began) + demotion_micros), '0'
 		end
 		if is_former_running then
-			lift_from = text(tonumber(demoted) + short_millis * 1000)
+			early_end_from = text(tonumber(demoted) + short_millis * 1000)
 		end
-		put('failover', data_id .. ' ' .. demoted .. ' ' .. lift_from)
+		put('failover', data_id .. ' ' .. demoted .. ' ' .. early_end_from)
 	end
 
 	-- A primary that has loaded its own data after a restart has a former id too, but it has received no such command.
@@ -55,7 +55,7 @@ local function arrival_rules()
 		local cause = redis.call('HGET', key, 'cause')
 		local served_at = served ~= '' and now - number(served) * 1000
 		local ran_side_by_side = served_at and began < served_at
-		-- A flush removes the note of an earlier failover, which must not be taken for a new one
+		-- A flush removes the record of an earlier failover, which must not be taken for a new one
 		local was_flushed = cause == 'emptied' and began < now and not served_at
 		local is_failover = has_sentinels == '1' and (ran_side_by_side or not was_flushed and was_promoted())
 		local begins_again = status.votes > 0 and (ran_side_by_side
@@ -63,10 +63,10 @@ local function arrival_rules()
 		if begins_again then
 			-- A new incarnation also ends the sessions that this server has renewed until now
 			cause = is_failover and (votes() and 'replica' or cause) or 'emptied'
-			upkeep().begin_incarnation(cause, now, status.guard, status.swept, true, status.is_noted)
+			incarnation_rules().begin_incarnation(cause, now, status.guard, status.swept, true, status.has_metadata)
 		end
 		if is_failover then
-			note_failover(begins_again, ran_side_by_side or outlived == '1')
+			record_failover(begins_again, ran_side_by_side or outlived == '1')
 		end
 		return 'O'
 	end
@@ -75,8 +75,8 @@ local function arrival_rules()
 	-- grant them to the instances that have not heard of the switch, so it stays quarantined until it is demoted.
 	local function depart()
 		if node().votes > 0 and (votes() or redis.call('HGET', key, 'replaced') ~= status.began) then
-			upkeep().begin_incarnation('replica', now, status.guard, status.swept, true, status.is_noted)
-			note_failover(true, true)
+			incarnation_rules().begin_incarnation('replica', now, status.guard, status.swept, true, status.has_metadata)
+			record_failover(true, true)
 			status.votes = math.max(status.votes, now + demotion_micros)
 			keep_status()
 			put('replaced', status.began)

@@ -12,25 +12,27 @@
 --
 -- node            incarnation of the node, which is the time of its beginning, and the time from which it votes (in
 --                 microseconds), longest lease time that it knows (in milliseconds), highest fence of the names that were
---                 swept, where to sweep next, id of the data, run, and directly behind it the seal: nothing, +sealed2 or
---                 +lifted2, or from version 0.4, +sealed or +lifted. A version reads a seal that it does not know as a
---                 part of the run, and so takes it for a restart
+--                 swept, where to sweep next, id of the data, run, and directly behind it the protocol flag: nothing,
+--                 +sealed2 or +lifted2, or from version 0.4, +sealed or +lifted. "Sealed" stands for a flag that is set,
+--                 and "lifted" for a quarantine that has ended early. The id of the data and the run are the incarnation
+--                 marker. A version reads a flag that it does not know as a part of the run, and so takes it for a restart
 -- cause           why that incarnation began
 -- failover, replaced, successor   what this server has learned about the servers before and after it; see arrival-rules.lua
--- notes           what the node has noted about the instances that use it; see node-notes.lua
--- call, e:<id>, entrants, roll   the roll call; see roll-rules.lua
+-- notes           the node metadata, about the instances that use the node; see node-metadata.lua
+-- call, e:<id>, entrants, roll   the roll call; see membership-rules.lua
 -- s:<id>          a session: highest connection number seen, incarnation of the node, end (in milliseconds), reply channel
 --                 and public id of the holder, with ':' in between; counts only in the same incarnation
 -- n:<name>        fence, and of a grant: token, lease, session, and once it is yielded, the public id of the successor;
 --                 then a line for each lease that waits for the name: session, lease, token and fence
--- t:<key>/<name>  token and revision of a text that a holder has saved with the name, its end (in milliseconds), the text
+-- t:<key>/<name>  token and revision of a value that a holder has saved with the name, its end (in milliseconds), the value.
+--                 The t stands for "text", which is the stored word for a saved value
 --
 -- <hash>:channel:<channel>  not a key, but the channel for announcements, and for messages to the reply channel of a session
 -- <hash>:channel:births     the channel that announces a birth, which is the beginning of a new incarnation, and
 --                           that a session has expired, which is news to its instance if the clock was stepped
 --
 -- Answers: O ok, G gone, + granted, N no session, T taken, F free, S stale, A ahead, Q quarantined, V voting status,
--- R status and roll, L names that are held, X not the owner, M a saved text, E failed without effect.
+-- R status and view, L names that are held, X not the owner, M a saved value, E failed without effect.
 --
 -- The rules are those of NodeRules in Java, with the same names in the same order; both answer random operations alike.
 -- LeaseScript replaces each line that begins with '-- include' by the file that it names.
@@ -50,12 +52,13 @@ local answers, at = {}, 6
 
 -- The usual operations take a free name and give it back, with nobody waiting. They are done here, before Lua creates a
 -- function; the first other one, and what follows it, is left to the rules below. So is one new name in 64, to sweep.
-local began, voting, swept, data, mark = match(redis.call('HGET', key, 'node') or '',
+local began, voting, swept, data, marker = match(redis.call('HGET', key, 'node') or '',
 	'^(%d+) (%d+) %d+ (%d+) %d+ (%x+) (.*)$')
 local replication = tostring(redis.pcall('INFO', 'replication'))
-if mark and tonumber(began) <= now
-	and ((takes_part and (mark == run .. '+sealed2' or mark == run .. '+sealed') or mark == run) and tonumber(voting) <= now
-		or takes_part and (mark == run .. '+lifted2' or mark == run .. '+lifted'))
+if marker and tonumber(began) <= now
+	and ((takes_part and (marker == run .. '+sealed2' or marker == run .. '+sealed') or marker == run)
+			and tonumber(voting) <= now
+		or takes_part and (marker == run .. '+lifted2' or marker == run .. '+lifted'))
 	and string.find(replication, 'master_replid:' .. data, 1, true) then
 	local lowest = math.max(tonumber(voting), tonumber(swept))
 	local alive
@@ -90,7 +93,7 @@ if mark and tonumber(began) <= now
 end
 
 -- A hash without a status is ours only if it is empty, or has other fields of ours.
-if not mark then
+if not marker then
 	local page = redis.pcall('HSCAN', key, 0, 'COUNT', 1000)
 	local fields, is_ours = page[2] or {}, false
 	for i = 1, #fields, 2 do
@@ -128,36 +131,37 @@ local function put(field, value)
 	end
 end
 
--- The refusal that a beat has overcome. A beat precedes every new session, which must still fail if memory is short.
+-- The refusal that a heartbeat has overcome. A heartbeat precedes every new session, which must still fail if memory is
+-- short.
 local memory_refusal
 
 local status
 local function keep_status()
-	put('node', status.began .. ' ' .. text(status.votes) .. (status.is_noted and ' 0' or ' ') .. text(status.guard) .. ' '
-		.. text(status.swept) .. ' ' .. status.cursor .. ' ' .. status.data .. ' ' .. run .. status.seal)
+	put('node', status.began .. ' ' .. text(status.votes) .. (status.has_metadata and ' 0' or ' ') .. text(status.guard) .. ' '
+		.. text(status.swept) .. ' ' .. status.cursor .. ' ' .. status.data .. ' ' .. run .. status.flag)
 end
 
-local function is_lifted(seal)
-	return seal == '+lifted2' or seal == '+lifted'
+local function has_ended_early(flag)
+	return flag == '+lifted2' or flag == '+lifted'
 end
 
-local function is_former(seal)
-	return seal == '+sealed' or seal == '+lifted'
+local function is_legacy(flag)
+	return flag == '+sealed' or flag == '+lifted'
 end
 
--- include node-notes.lua
+-- include node-metadata.lua
 
--- How a node begins, and what it does from time to time.
-local function upkeep()
+-- How an incarnation begins.
+local function incarnation_rules()
 	-- The node may have forgotten earlier grants, so it does not vote until the longest lease has ended.
-	local function begin_incarnation(cause, began, guard, swept, had_incarnation, was_noted)
+	local function begin_incarnation(cause, began, guard, swept, had_incarnation, had_metadata)
 		local votes = guard > 0 and began + guard * 1000 or 9007199254740991
-		status = { began = text(began), votes = votes, guard = guard, swept = swept, cursor = '0', data = data_id, seal = '',
-			is_noted = true }
+		status = { began = text(began), votes = votes, guard = guard, swept = swept, cursor = '0', data = data_id, flag = '',
+			has_metadata = true }
 		keep_status()
 		put('cause', cause)
-		local noting = note_rules()
-		noting.keep(noting.first_notes(had_incarnation, was_noted))
+		local keeper = metadata_rules()
+		keeper.keep(keeper.first_metadata(had_incarnation, had_metadata))
 		-- All connected instances then register their leases and lease times again
 		redis.pcall('PUBLISH', key .. ':channel:births', 'born')
 	end
@@ -186,19 +190,19 @@ local function upkeep()
 	return { begin_incarnation = begin_incarnation, blank_since = blank_since }
 end
 
--- The seal of a mark; nil if the mark is from another run, or has a seal that this connection must take for a loss.
-local function seal_of(mark)
-	local seal = string.sub(mark, 1, #run) == run and string.sub(mark, #run + 1)
-	return (seal == '' or takes_part and (seal == '+sealed2' or seal == '+sealed' or is_lifted(seal))) and seal or nil
+-- The flag of a marker; nil if the marker is from another run, or has a flag that this connection must take for a loss.
+local function flag_of(marker)
+	local flag = string.sub(marker, 1, #run) == run and string.sub(marker, #run + 1)
+	return (flag == '' or takes_part and (flag == '+sealed2' or flag == '+sealed' or has_ended_early(flag))) and flag or nil
 end
 
 -- Why the node may have forgotten grants; nil if it has forgotten nothing. The id of the data changes when the server
 -- becomes a master, but also when it gets its first replica, as for a backup. Only then it has had no other id before.
-local function forgotten(began, data, seal)
+local function forgotten(began, data, flag)
 	if number(began) > now then
 		return 'clock_set'
 	end
-	if not seal then
+	if not flag then
 		return 'restarted'
 	end
 	return data ~= data_id and not match(replication, 'master_replid2:0+%s') and 'replica' or nil
@@ -209,21 +213,21 @@ local function node()
 		return status
 	end
 	local value = redis.call('HGET', key, 'node')
-	local began, votes, guard, swept, cursor, data, mark = match(value or '', '^(%d+) (%d+) (%d+) (%d+) (%d+) (%x+) (.*)$')
-	if not mark then
-		local start = upkeep()
+	local began, votes, guard, swept, cursor, data, marker = match(value or '', '^(%d+) (%d+) (%d+) (%d+) (%d+) (%x+) (.*)$')
+	if not marker then
+		local start = incarnation_rules()
 		local since = value and now or start.blank_since()
 		start.begin_incarnation(since == now and 'emptied' or 'new', since, 0, 0, value, false)
 		return status
 	end
-	local seal, is_noted = seal_of(mark), match(guard, '^0%d') ~= nil
-	local cause = forgotten(began, data, seal)
+	local flag, has_metadata = flag_of(marker), match(guard, '^0%d') ~= nil
+	local cause = forgotten(began, data, flag)
 	if cause then
-		upkeep().begin_incarnation(cause, now, number(guard), number(swept), true, is_noted)
+		incarnation_rules().begin_incarnation(cause, now, number(guard), number(swept), true, has_metadata)
 		return status
 	end
 	status = { began = began, votes = number(votes), guard = number(guard), swept = number(swept), cursor = cursor,
-		data = data_id, seal = seal, is_noted = is_noted }
+		data = data_id, flag = flag, has_metadata = has_metadata }
 	if data ~= data_id then
 		keep_status()
 	end
@@ -231,7 +235,7 @@ local function node()
 end
 
 local function votes()
-	return node().votes <= now or is_lifted(status.seal)
+	return node().votes <= now or has_ended_early(status.flag)
 end
 
 local function quarantined()
@@ -476,7 +480,7 @@ local function sweep()
 		return true
 	end
 
-	local rounds, removed, expired = 0, 0, false
+	local pages, removed, expired = 0, 0, false
 	repeat
 		local found = redis.call('HSCAN', key, node().cursor, 'COUNT', 100)
 		status.cursor = found[1]
@@ -487,8 +491,8 @@ local function sweep()
 				expired = expired or string.sub(found[2][i], 1, 2) == 's:'
 			end
 		end
-		rounds = rounds + 1
-	until removed < 25 or rounds == 10
+		pages = pages + 1
+	until removed < 25 or pages == 10
 	if expired then
 		redis.pcall('PUBLISH', key .. ':channel:births', 'expired')
 	end
@@ -510,7 +514,7 @@ local function open(id, lease_time, holder, reply_channel)
 	redis.call('HSET', key, 's:' .. id, '')
 	found = { connection = connection, last = millis + lease_time, reply_channel = reply_channel, holder = holder }
 	keep_session(id, found)
-	note_rules().note_session(id, found.last)
+	metadata_rules().record_session(id, found.last)
 	sessions[id] = found
 	sweep()
 	return 'O'
@@ -524,7 +528,7 @@ local function renew(id, lease_time)
 	found.connection = math.max(found.connection, connection)
 	found.last = millis + lease_time
 	keep_session(id, found)
-	note_rules().note_session(id, found.last)
+	metadata_rules().record_session(id, found.last)
 	sessions[id] = found.last > millis and found
 	sweep()
 	return 'O'
@@ -624,7 +628,7 @@ local function rare_operations()
 	local function list_held(prefix, cursor)
 		local queue = queue_rules()
 		local function word(value)
-			return (string.gsub(value, '[%%%c ]', function(mark) return string.format('%%%02X', string.byte(mark)) end))
+			return (string.gsub(value, '[%%%c ]', function(char) return string.format('%%%02X', string.byte(char)) end))
 		end
 		local found = redis.call('HSCAN', key, cursor, 'MATCH', 'n:*', 'COUNT', 250)
 		local lines = { 'L ' .. found[1] }
@@ -653,12 +657,12 @@ local function rare_operations()
 		return 'O'
 	end
 
-	-- Only the owner saves and reads: once the next one has read a text, that of a former owner can no longer change.
+	-- Only the owner saves and reads: once the next one has read a value, that of a former owner can no longer change.
 	local function is_asking_owner(id, lease, name)
 		return asking(id) and is_owner(known(name), id, lease)
 	end
 
-	local function saved_text(field)
+	local function saved_value(field)
 		local value = redis.call('HGET', key, field)
 		if not value then
 			return 0, 0, 0, ''
@@ -670,28 +674,28 @@ local function rare_operations()
 		return number(token), number(revision), tonumber(last) - millis, saved
 	end
 
-	local function save_text(id, lease, name, text_key, token, revision, saved, retention)
+	local function save_value(id, lease, name, value_key, token, revision, saved, retention)
 		if not is_asking_owner(id, lease, name) then
 			return 'X'
 		end
-		local field = 't:' .. text_key .. '/' .. name
-		local last_token, last_revision = saved_text(field)
+		local field = 't:' .. value_key .. '/' .. name
+		local last_token, last_revision = saved_value(field)
 		if number(token) > last_token or number(token) == last_token and number(revision) > last_revision then
 			redis.call('HSET', key, field, token .. ' ' .. revision .. ' ' .. text(millis + retention) .. ' ' .. saved)
 		end
 		return 'O'
 	end
 
-	local function query_text(name, text_key)
-		local token, revision, remaining, saved = saved_text('t:' .. text_key .. '/' .. name)
+	local function query_value(name, value_key)
+		local token, revision, remaining, saved = saved_value('t:' .. value_key .. '/' .. name)
 		return 'M ' .. text(token) .. ' ' .. text(revision) .. ' ' .. text(remaining) .. ' ' .. saved
 	end
 
-	local function read_text(id, lease, name, text_key)
+	local function read_value(id, lease, name, value_key)
 		if not is_asking_owner(id, lease, name) then
 			return 'X'
 		end
-		return query_text(name, text_key)
+		return query_value(name, value_key)
 	end
 
 	local function announce(channel, message)
@@ -699,14 +703,14 @@ local function rare_operations()
 		return 'O'
 	end
 
-	return { c = close, g = regrant, l = query_owner, n = list_held, y = yield_name, s = save_text, t = query_text,
-		m = read_text, p = announce }
+	return { c = close, g = regrant, l = query_owner, n = list_held, y = yield_name, s = save_value, t = query_value,
+		m = read_value, p = announce }
 end
 
 -- The lease of a newcomer, for which no roll call waits.
 local short_millis = 2000
 
--- include roll-rules.lua
+-- include membership-rules.lua
 
 -- include status-rules.lua
 

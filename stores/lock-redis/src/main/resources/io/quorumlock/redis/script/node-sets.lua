@@ -9,7 +9,7 @@
 -- ARGV[4]  how long its entry counts, in milliseconds
 -- ARGV[5]  the hash in which instances of version 0.1 register; left out if there are none
 -- ARGV[6]  1 if the instance takes part in the roll call. The time in its entry then has a leading zero, which all
---          versions accept. The node is not sealed while an instance is registered without one
+--          versions accept. The node is not flagged while an instance is registered without one
 --
 -- Answers the identity, then each instance with another node set or of version 0.2, followed by its set.
 -- A hash that is not ours is left alone, and answered as an empty instance, followed by its key.

@@ -1,8 +1,9 @@
--- A part of lease-node.lua: the length of the quarantine and the seal, as StatusRules in Java.
+-- A part of lease-node.lua: the length of the quarantine and the protocol flag, as StatusRules in Java.
+-- In a stored flag, "sealed" stands for a flag that is set, and "lifted" for a quarantine that has ended early.
 local function status_rules()
-	local noting = note_rules()
-	local unsealed_millis = noting.unsealed_millis
-	local guard_slack, seal_slack = 30, 1440
+	local keeper = metadata_rules()
+	local unflagged_millis = keeper.unflagged_millis
+	local guard_slack, flag_slack = 30, 1440
 
 	local function cause()
 		return redis.call('HGET', key, 'cause') or 'restarted'
@@ -11,7 +12,7 @@ local function status_rules()
 	-- When the quarantine ends for an instance with the given restart guard, as Incarnation.quarantineEndFor in Java.
 	local function quarantine_end(guard)
 		local began, why = tonumber(status.began), cause()
-		if is_lifted(status.seal) then
+		if has_ended_early(status.flag) then
 			return began
 		end
 		-- A former primary may grant and renew any lease until it is demoted
@@ -22,12 +23,12 @@ local function status_rules()
 		return math.max(status.votes, last, began + guard * 1000)
 	end
 
-	-- Adds to the status by when a former primary is demoted, and the time before which there must be no lift.
+	-- Adds to the status by when a former primary is demoted, and the time before which there must be no early end.
 	local function read_failover()
-		local demoted, lift_from = match(redis.call('HGET', key, 'failover') or '', '^%x+ (%d+) (%d+)$')
+		local demoted, early_end_from = match(redis.call('HGET', key, 'failover') or '', '^%x+ (%d+) (%d+)$')
 		-- A time that is further ahead stems from a clock that has been set back
 		local counts = demoted and tonumber(demoted) <= tonumber(status.began) + 60000000
-		status.demoted, status.lift_from = counts and tonumber(demoted) or 0, counts and tonumber(lift_from) or 0
+		status.demoted, status.early_end_from = counts and tonumber(demoted) or 0, counts and tonumber(early_end_from) or 0
 	end
 
 	local function voting_status(guard)
@@ -35,18 +36,18 @@ local function status_rules()
 		return status.began .. ' ' .. text(now) .. ' ' .. text(remaining) .. ' ' .. text(status.guard) .. ' ' .. cause()
 	end
 
-	local function hold(guard, notes)
-		notes.held, notes.shorter = millis + guard + math.floor(guard / guard_slack), 0
+	local function hold(guard, metadata)
+		metadata.held, metadata.shorter = millis + guard + math.floor(guard / guard_slack), 0
 	end
 
 	-- The leases of a former incarnation must have ended too, and the clock must have passed the token floor.
-	local function may_fall(notes, shorter)
-		return notes.held <= millis and math.max(tonumber(status.began) + status.guard * 1000, status.votes) <= now
-			and notes.sessions <= millis + shorter
+	local function may_fall(metadata, shorter)
+		return metadata.held <= millis and math.max(tonumber(status.began) + status.guard * 1000, status.votes) <= now
+			and metadata.sessions <= millis + shorter
 	end
 
-	-- Tells the node a restart guard. Returns the notes, which the caller has to keep, or nil if the node knows no lease
-	-- time.
+	-- Tells the node a restart guard. Returns the metadata, which the caller has to keep, or nil if the node knows no
+	-- lease time.
 	local function tell(guard, heard)
 		read_failover()
 		local told = votes() and guard or math.max(guard, heard)
@@ -63,25 +64,25 @@ local function status_rules()
 		if status.guard == 0 then
 			return nil
 		end
-		local notes = noting.notes_of()
+		local metadata = keeper.metadata_of()
 		if guard >= status.guard then
-			if notes.held < millis + status.guard then
-				hold(status.guard, notes)
+			if metadata.held < millis + status.guard then
+				hold(status.guard, metadata)
 			end
-			return notes
+			return metadata
 		end
-		notes.shorter = math.max(notes.shorter, guard)
-		if notes.shorter > 0 and may_fall(notes, notes.shorter) then
-			status.guard = notes.shorter
-			hold(status.guard, notes)
+		metadata.shorter = math.max(metadata.shorter, guard)
+		if metadata.shorter > 0 and may_fall(metadata, metadata.shorter) then
+			status.guard = metadata.shorter
+			hold(status.guard, metadata)
 			keep_status()
 		end
-		return notes
+		return metadata
 	end
 
-	-- Whether an instance is registered that would take the seal for a loss. While it is idle, it has no session. Instances
+	-- Whether an instance is registered that would take the flag for a loss. While it is idle, it has no session. Instances
 	-- that take part in a roll call register with a leading zero (see node-sets.lua), and the ids of version 0.4 end in 04.
-	local function has_member_off_the_roll(members_key)
+	local function has_member_outside_roll_call(members_key)
 		local members = members_key ~= '' and redis.pcall('HGETALL', members_key) or {}
 		for i = 2, #members, 2 do
 			local zero, last = match(members[i], '^(0?)(%d+) ')
@@ -100,75 +101,75 @@ local function status_rules()
 		end
 		-- Changes nothing, as there is a status, but fails if the server refuses writes.
 		redis.call('HSETNX', key, 'node', '')
-		local notes = tell(guard, heard)
-		if notes then
-			noting.keep(notes)
+		local metadata = tell(guard, heard)
+		if metadata then
+			keeper.keep(metadata)
 		end
 		return 'V ' .. voting_status(guard)
 	end
 
-	-- Keeps the node unsealed for a day after a released version has used it. The seal of version 0.4 counts as such a use,
-	-- at the time when this version first found it.
-	local function postpone_seal(notes, wait, record)
+	-- Keeps the node unflagged for a day after a released version has used it. The flag of version 0.4 counts as such a
+	-- use, at the time when this version first found it.
+	local function postpone_flag(metadata, wait, record)
 		local last = millis + wait
-		if is_former(status.seal) then
-			last = math.max(last, record.called + unsealed_millis)
+		if is_legacy(status.flag) then
+			last = math.max(last, record.called + unflagged_millis)
 		end
-		if last > math.max(millis, notes.sealable) + unsealed_millis / seal_slack then
-			notes.sealable = last
+		if last > math.max(millis, metadata.flaggable) + unflagged_millis / flag_slack then
+			metadata.flaggable = last
 		end
 	end
 
-	local function seal(notes, members_key)
-		if has_member_off_the_roll(members_key) then
-			notes.sealable = millis + unsealed_millis
+	local function set_flag(metadata, members_key)
+		if has_member_outside_roll_call(members_key) then
+			metadata.flaggable = millis + unflagged_millis
 			return
 		end
-		if is_former(status.seal) then
-			notes.strangers = 0
+		if is_legacy(status.flag) then
+			metadata.strangers = 0
 		end
-		status.seal = is_lifted(status.seal) and '+lifted2' or '+sealed2'
+		status.flag = has_ended_early(status.flag) and '+lifted2' or '+sealed2'
 	end
 
-	-- Like a renewal, and unlike a status query, a beat also works if memory is short.
-	local function beat(guard, heard, id, intent, given_up, reported, members, entered, remembered, members_key)
+	-- Like a renewal, and unlike a status query, a heartbeat also works if memory is short.
+	local function heartbeat(guard, heard, id, intent, given_up, reported, members, entered, remembered, members_key)
 		if not takes_part then
 			return query_status(guard, heard)
 		end
 		guard, heard, remembered = number(guard), number(heard), number(remembered)
 		local asked = { guard = guard, id = match(id, '^%w+$') or error('WRONGVALUE', 0), intent = intent,
 			given_up = number(given_up), reported = number(reported), members = number(members), entered = number(entered) }
-		local roll, former_seal = roll_rules(), node().seal
-		local record, entry = roll.enter(id, guard)
-		local notes = tell(guard, heard) or noting.notes_of()
-		local is_present = former_seal ~= '' and not is_former(former_seal)
-		local has_strangers = notes.strangers > millis and not is_former(former_seal)
-		local has_others = has_strangers or not is_present and roll.has_former_entries()
-		postpone_seal(notes, has_others and unsealed_millis or math.min(remembered, unsealed_millis), record)
-		-- The seal comes one entry's life early, so that version 0.4 cannot seal the node first while the entry lasts
+		local membership, former_flag = membership_rules(), node().flag
+		local record, entry = membership.enter(id, guard)
+		local metadata = tell(guard, heard) or keeper.metadata_of()
+		local is_present = former_flag ~= '' and not is_legacy(former_flag)
+		local has_strangers = metadata.strangers > millis and not is_legacy(former_flag)
+		local has_others = has_strangers or not is_present and membership.has_legacy_entries()
+		postpone_flag(metadata, has_others and unflagged_millis or math.min(remembered, unflagged_millis), record)
+		-- The flag comes one entry's life early, so that version 0.4 cannot flag the node first while the entry lasts
 		local function is_due()
-			return notes.sealable - millis <= math.min(roll.held_millis(guard), unsealed_millis / 2)
+			return metadata.flaggable - millis <= math.min(membership.held_millis(guard), unflagged_millis / 2)
 		end
 		local is_complete = is_present and not has_strangers
-		local offer, lifts = roll.decide(asked, record, entry, is_complete, quarantine_end(guard) <= now)
-		if lifts then
+		local offer, ends_early = membership.decide(asked, record, entry, is_complete, quarantine_end(guard) <= now)
+		if ends_early then
 			-- The token floor stays where the quarantine would have ended
-			status.seal = '+lifted2'
+			status.flag = '+lifted2'
 		elseif not is_present and is_due() and not has_others then
-			seal(notes, members_key)
+			set_flag(metadata, members_key)
 		end
-		if status.seal ~= former_seal then
+		if status.flag ~= former_flag then
 			keep_status()
 			redis.pcall('PUBLISH', key .. ':channel:births', 'born')
-		elseif is_former(status.seal) then
+		elseif is_legacy(status.flag) then
 			-- Version 0.4 takes the entry for a session of version 0.3, and so gets no good list
-			notes.strangers = math.max(notes.strangers, entry.last)
+			metadata.strangers = math.max(metadata.strangers, entry.last)
 		end
-		noting.keep(notes)
+		keeper.keep(metadata)
 		return string.format('R %s %s %.0f %.0f %.0f %.0f %.0f %s %.0f', voting_status(guard), offer, record.name,
 			record.members, record.takers, entry.entered, math.max(0, millis - record.called), is_complete and '1' or '0',
-			is_due() and 0 or notes.sealable - millis)
+			is_due() and 0 or metadata.flaggable - millis)
 	end
 
-	return { h = query_status, b = beat }
+	return { h = query_status, b = heartbeat }
 end
