@@ -118,9 +118,11 @@ final class WriterRows implements FenceRows {
 		boolean isPostgres = entry.dialect() == Dialect.POSTGRESQL;
 		boolean isProven;
 		if (isPostgres) {
-			isProven = entry.change(guard.before() + "insert into lock_fence as f (token, name) select t, n from "
-					+ postgresRows() + " where " + condition(guard) + " order by i" + POSTGRESQL_UPDATE
-					+ ((this.state == State.NEW) ? "; " + FenceEntry.MARK : ""), values(guard)) == size;
+			isProven = entry.change(
+					guard.before() + "insert into lock_fence as f (token, name) select t, n from " + postgresRows()
+							+ " where " + condition(guard) + " order by i" + POSTGRESQL_UPDATE
+							+ ((this.state == State.NEW) ? "; " + FenceEntry.SET_SAVEPOINT : ""),
+					values(guard)) == size;
 		}
 		else {
 			// An updated row counts twice
