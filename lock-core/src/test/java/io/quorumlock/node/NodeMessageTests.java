@@ -13,7 +13,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 class NodeMessageTests {
 
-	static Stream<Arguments> savedValues() {
+	static Stream<Arguments> texts() {
 		return Stream.of(arguments("granted 1 2 0", new NodeMessage.Granted(1, 2, false)),
 				arguments("granted 0 9007199254740991 1", new NodeMessage.Granted(0, 9_007_199_254_740_991L, true)),
 				arguments("wanted 7 app/orders/4 2", new NodeMessage.Wanted(7, "app/orders/4 2")),

@@ -41,7 +41,7 @@ public final class Race {
 		.of("quorum.lease.CallerLease", "quorum.lease.QuorumLease", "quorum.lease.LeaseState",
 				"quorum.lease.LeaseGroup", "quorum.queue.LockQueue", "quorum.queue.LockQueues",
 				"quorum.queue.QueuedCaller", "quorum.queue.WaitingCallers", "quorum.queue.RetainedLease",
-				"quorum.queue.StoreOutage", "quorum.acquire.AcquisitionRegistry", "quorum.RelayWaiter",
+				"quorum.queue.StoreOutage", "quorum.acquire.AcquisitionRegistry", "quorum.engine.RelayWaiter",
 				"quorum.readwrite.ReaderSlot", "quorum.readwrite.ReaderGroup", "quorum.readwrite.ReadWriteLocks",
 				"election.term.LeaderGate", "election.term.WorkLease", "testing.SteppedTimers", "testing.WatchedLease")
 		.map("io.quorumlock."::concat)
