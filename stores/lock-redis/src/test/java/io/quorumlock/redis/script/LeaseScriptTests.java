@@ -274,7 +274,7 @@ class LeaseScriptTests extends OnVotingServer {
 		Path rules = Project.ROOT.resolve("lock-core/src/main/java/io/quorumlock/node");
 		String java = Files.readString(rules.resolve("NodeRules.java"))
 				+ Files.readString(rules.resolve("StatusRules.java"));
-		List<String> functions = Pattern.compile("(?:private|final) Decision (?!noting)(\\w+)\\(")
+		List<String> functions = Pattern.compile("(?:private|final) NodeDecision (?!noting)(\\w+)\\(")
 			.matcher(java)
 			.results()
 			.map((rule) -> "function " + rule.group(1).replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT) + "(")

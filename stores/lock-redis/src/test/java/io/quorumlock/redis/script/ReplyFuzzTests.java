@@ -86,6 +86,11 @@ class ReplyFuzzTests {
 		assertThat(damagedButRead).isBetween(REPLIES / 400, REPLIES / 5);
 	}
 
+	/** The script says "roll" for the membership view. */
+	private static String word(Answer.Offer offer) {
+		return offer.name().toLowerCase(Locale.ROOT).replace("view", "roll");
+	}
+
 	/** As the script says it. */
 	private static String say(Answer answer) {
 		if (answer instanceof Answer.Taken taken) {
@@ -110,9 +115,9 @@ class ReplyFuzzTests {
 		}
 		if (answer instanceof Answer.RollCallStatus rollCallStatus) {
 			return "R%s %s %s %d %d %d %d %d %d %d".formatted(say(rollCallStatus.status()).substring(1),
-					rollCallStatus.status().cause().code(), rollCallStatus.offer().name().toLowerCase(Locale.ROOT),
-					rollCallStatus.view().name(), rollCallStatus.view().members(), rollCallStatus.takers(),
-					rollCallStatus.enteredAt(), rollCallStatus.calledForMillis(), rollCallStatus.isComplete() ? 1 : 0,
+					rollCallStatus.status().cause().code(), word(rollCallStatus.offer()), rollCallStatus.view().name(),
+					rollCallStatus.view().members(), rollCallStatus.takers(), rollCallStatus.enteredAt(),
+					rollCallStatus.calledForMillis(), rollCallStatus.isComplete() ? 1 : 0,
 					rollCallStatus.unflaggedMillis());
 		}
 		if (answer instanceof Answer.Failed failed) {
