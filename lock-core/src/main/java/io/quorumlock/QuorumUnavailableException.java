@@ -32,8 +32,7 @@ public final class QuorumUnavailableException extends LockException {
 	 * @param votes how each node answered in the last attempt
 	 */
 	public QuorumUnavailableException(LockName lock, Duration elapsed, int quorum, List<NodeVote> votes) {
-		this("Lock '" + lock + "' could not be acquired within " + elapsed.toMillis() + " ms, because "
-				+ explain(quorum, votes) + ". The lock is not held", lock, elapsed, quorum, votes);
+		this(notAcquired(lock, elapsed, explain(quorum, votes, false)), lock, elapsed, quorum, votes);
 	}
 
 	private QuorumUnavailableException(String message, LockName lock, Duration elapsed, int quorum,
@@ -44,31 +43,52 @@ public final class QuorumUnavailableException extends LockException {
 	}
 
 	/**
+	 * Creates an exception with all that is known about a call. This method is internal
+	 * and may change in any version.
+	 * @param lock the requested lock
+	 * @param elapsed how long the caller waited
+	 * @param quorum how many nodes had to grant the lock
+	 * @param votes how each node answered in the last attempt
+	 * @param isRefusal whether the only node has refused the connection
+	 * @return the exception
+	 */
+	public static QuorumUnavailableException ofCall(LockName lock, Duration elapsed, int quorum, List<NodeVote> votes,
+			boolean isRefusal) {
+		return new QuorumUnavailableException(notAcquired(lock, elapsed, explain(quorum, votes, isRefusal)), lock,
+				elapsed, quorum, votes);
+	}
+
+	/**
 	 * Creates an exception for a {@link Checkpoint} that could not be read or saved. This
 	 * method is internal and may change in any version.
 	 * @param lock the lock to which the checkpoint belongs
 	 * @param elapsed how long the caller waited
 	 * @param quorum how many nodes had to answer
 	 * @param votes how each node answered
+	 * @param isRefusal whether the only node has refused the connection
 	 * @return the exception
 	 */
 	public static QuorumUnavailableException ofCheckpoint(LockName lock, Duration elapsed, int quorum,
-			List<NodeVote> votes) {
+			List<NodeVote> votes, boolean isRefusal) {
 		return new QuorumUnavailableException(
 				"A checkpoint of lock '" + lock + "' could not be read or saved within " + elapsed.toMillis()
-						+ " ms, because " + explain(quorum, votes) + ". The lock is still held",
+						+ " ms, because " + explain(quorum, votes, isRefusal) + ". The lock is still held",
 				lock, elapsed, quorum, votes);
+	}
+
+	private static String notAcquired(LockName lock, Duration elapsed, String reason) {
+		return "Lock '" + lock + "' could not be acquired within " + elapsed.toMillis() + " ms, because " + reason
+				+ ". The lock is not held";
 	}
 
 	/**
 	 * Says why the store is unavailable, and what to do. Votes are mentioned only if the
 	 * store has several servers.
 	 */
-	private static String explain(int quorum, List<NodeVote> votes) {
+	private static String explain(int quorum, List<NodeVote> votes, boolean isRefusal) {
 		if (votes.size() == 1) {
 			NodeVote only = votes.get(0);
 			// A store that has refused the connection is running
-			boolean isRefusal = only.vote() == NodeVote.Vote.NOT_ASKED && only.detail().startsWith("refused: ");
 			return "the store '" + only.node() + "' " + problem(only.vote())
 					+ (only.detail().isEmpty() ? "" : ": " + only.detail()) + ". "
 					+ remedy(isRefusal ? NodeVote.Vote.UNABLE : only.vote());

@@ -85,7 +85,23 @@ public record NodeProblem(Kind kind, String reason, @Nullable String script) {
 		CLOCK,
 
 		/** Any other problem, which the reason describes. */
-		OTHER
+		OTHER;
+
+		/**
+		 * Returns whether the server is down or cannot be reached, which may pass by
+		 * itself.
+		 */
+		public boolean isOutage() {
+			return this == UNREACHABLE || this == SILENT;
+		}
+
+		/**
+		 * Returns whether the server is running, but must not or will not serve this
+		 * instance.
+		 */
+		public boolean isRefusal() {
+			return !isOutage() && this != OTHER;
+		}
 
 	}
 

@@ -1,9 +1,7 @@
 package io.quorumlock.node.connection;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -29,18 +27,6 @@ import org.slf4j.event.Level;
  */
 public final class NodeLifecycle {
 
-	private static final String NOT_STARTED = "not started";
-
-	private static final String CONNECTED = "connected";
-
-	private static final String CLOSED = "closed";
-
-	private static final String REFUSED = "refused: ";
-
-	/** The problems that do not show that a server has refused this instance. */
-	private static final Set<NodeProblem.Kind> NO_REFUSALS = EnumSet.of(NodeProblem.Kind.UNREACHABLE,
-			NodeProblem.Kind.SILENT, NodeProblem.Kind.OTHER);
-
 	/** The most warnings between two connections, as a reason may keep changing. */
 	private static final int MAX_WARNINGS = 5;
 
@@ -58,7 +44,7 @@ public final class NodeLifecycle {
 	private Runnable onConnected = () -> {
 	};
 
-	private volatile String status = NOT_STARTED;
+	private volatile State state = State.NOT_STARTED;
 
 	private volatile @Nullable NodeProblem problem;
 
@@ -88,8 +74,8 @@ public final class NodeLifecycle {
 	 */
 	public CompletionStage<Void> start(Runnable backgroundWork) {
 		this.thread.runOrQueue(() -> {
-			if (NOT_STARTED.equals(this.status)) {
-				this.status = "connecting";
+			if (this.state == State.NOT_STARTED) {
+				this.state = State.CONNECTING;
 				backgroundWork.run();
 				this.reconnect.now();
 			}
@@ -113,16 +99,18 @@ public final class NodeLifecycle {
 	}
 
 	public boolean isConnected() {
-		return CONNECTED.equals(this.status);
+		return this.state == State.CONNECTED;
 	}
 
 	public boolean isClosed() {
-		return CLOSED.equals(this.status);
+		return this.state == State.CLOSED;
 	}
 
 	/** Returns the state in a few words, without secrets. */
 	public String status() {
-		return this.status;
+		State present = this.state;
+		NodeProblem known = this.problem;
+		return (present == State.DISCONNECTED && known != null) ? known.reason() : present.description;
 	}
 
 	/** Returns why the node is not connected, if that is known. */
@@ -135,7 +123,7 @@ public final class NodeLifecycle {
 	 * ignored.
 	 */
 	public void closed() {
-		this.status = CLOSED;
+		this.state = State.CLOSED;
 		this.reconnect.stop();
 	}
 
@@ -144,7 +132,7 @@ public final class NodeLifecycle {
 		if (isClosed()) {
 			return;
 		}
-		this.status = CONNECTED;
+		this.state = State.CONNECTED;
 		this.problem = null;
 		this.warnOnce.reset();
 		this.reconnect.succeeded();
@@ -167,10 +155,10 @@ public final class NodeLifecycle {
 		if (isClosed()) {
 			return;
 		}
-		this.status = reason.reason();
 		this.problem = reason;
+		this.state = State.DISCONNECTED;
 		this.isAwaited = true;
-		if (!this.warnOnce.hasWarned() || !NO_REFUSALS.contains(reason.kind())) {
+		if (!this.warnOnce.hasWarned() || reason.kind().isRefusal()) {
 			this.warnOnce.about(reason.reason())
 				.addKeyValue("node", this.node)
 				.log("The lock store '{}' is unavailable: {}. {}This instance keeps trying to connect, and cannot "
@@ -193,7 +181,7 @@ public final class NodeLifecycle {
 
 	/** Answers a batch for which there is no connection, but not within this call. */
 	public void reject(List<Operation> operations, Consumer<BatchResult> result) {
-		Answer.NotSent notSent = new Answer.NotSent(whyNotSent());
+		Answer.NotSent notSent = notSent();
 		this.isAwaited = true;
 		this.thread.later(() -> {
 			this.reconnect.notSent(operations);
@@ -201,25 +189,46 @@ public final class NodeLifecycle {
 		});
 	}
 
-	/** Callers get other advice if the reason begins like that of a refused operation. */
-	private String whyNotSent() {
+	private Answer.NotSent notSent() {
 		NodeProblem known = this.problem;
 		// A conflict with another instance ends when that instance does
-		if (known == null || isClosed() || NO_REFUSALS.contains(known.kind())
-				|| known.kind() == NodeProblem.Kind.NODE_SET) {
-			return "not connected (" + this.status + ")";
+		if (known == null || isClosed() || !known.kind().isRefusal() || known.kind() == NodeProblem.Kind.NODE_SET) {
+			return new Answer.NotSent("not connected (" + status() + ")");
 		}
-		return known.reason().startsWith(REFUSED) ? known.reason() : REFUSED + known.reason();
+		return new Answer.NotSent(known.reason(), true);
 	}
 
 	/** Returns advice for the problems whose reason does not show what to correct. */
 	private static String advice(NodeProblem reason) {
-		return switch (reason.kind()) {
-			case UNREACHABLE, SILENT -> "Check that it is running and reachable. ";
-			case UNSUPPORTED -> "To keep the locks in another store, such as Redis, set 'lock.nodes'. To run without "
-					+ "locks, set 'lock.enabled=false'. ";
-			default -> "";
-		};
+		if (reason.kind() == NodeProblem.Kind.UNSUPPORTED) {
+			return "To keep the locks in another store, such as Redis, set 'lock.nodes'. To run without locks, set "
+					+ "'lock.enabled=false'. ";
+		}
+		return reason.kind().isOutage() ? "Check that it is running and reachable. " : "";
+	}
+
+	private enum State {
+
+		NOT_STARTED("not started"),
+
+		/** The first attempt has not ended yet. */
+		CONNECTING("connecting"),
+
+		CONNECTED("connected"),
+
+		/**
+		 * An attempt has failed or the connection was lost, and the node keeps trying.
+		 */
+		DISCONNECTED("disconnected"),
+
+		CLOSED("closed");
+
+		private final String description;
+
+		State(String description) {
+			this.description = description;
+		}
+
 	}
 
 }

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LockName;
 import io.quorumlock.NodeVote;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.status.LockClaim;
 import org.jspecify.annotations.Nullable;
 
@@ -35,8 +37,29 @@ public sealed interface AcquireResult {
 
 	}
 
-	/** Too few nodes could vote. The votes are those of the last voting round. */
-	record Unavailable(Duration elapsed, List<NodeVote> votes) implements AcquireResult {
+	/**
+	 * Too few nodes could vote.
+	 *
+	 * @param votes the votes of the last voting round
+	 * @param isRefusal whether the server has refused the connection, which only matters
+	 * for a store with one node
+	 */
+	record Unavailable(Duration elapsed, List<NodeVote> votes, boolean isRefusal) implements AcquireResult {
+
+		public Unavailable(Duration elapsed, List<NodeVote> votes) {
+			this(elapsed, votes, false);
+		}
+
+		/** Returns the same outcome for a caller that has waited for another time. */
+		public Unavailable after(Duration waited) {
+			return new Unavailable(waited, this.votes, this.isRefusal);
+		}
+
+		/** Returns the exception that the caller gets. */
+		public QuorumUnavailableException toException(LockName lock, int quorum) {
+			return QuorumUnavailableException.ofCall(lock, this.elapsed, quorum, this.votes, this.isRefusal);
+		}
+
 	}
 
 	/** The engine was closed. */

@@ -172,8 +172,7 @@ public final class QueuedCaller {
 					contended.explanation()));
 		}
 		else {
-			tell((outcome instanceof AcquireResult.Unavailable lacking)
-					? new AcquireResult.Unavailable(waited(), lacking.votes()) : outcome);
+			tell((outcome instanceof AcquireResult.Unavailable lacking) ? lacking.after(waited()) : outcome);
 		}
 	}
 

@@ -1,14 +1,20 @@
 package io.quorumlock.node.connection;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.testing.ManualTimers;
 import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 import org.slf4j.helpers.NOPLogger;
 
@@ -48,6 +54,20 @@ class NodeLifecycleTests {
 		this.lifecycle.connected();
 		assertThat(this.attempts).hasValue(0);
 		assertThat(this.lifecycle.isClosed()).isTrue();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "UNREACHABLE, refused: by a firewall, not connected (refused: by a firewall), false",
+			"SILENT, no answer, not connected (no answer), false", "OTHER, odd, not connected (odd), false",
+			"NODE_SET, other nodes, not connected (other nodes), false",
+			"CREDENTIALS, wrong password, wrong password, true", "TABLES, no tables, no tables, true" })
+	void kindOfTheProblemSaysWhetherABatchWasRefused(NodeProblem.Kind kind, String reason, String shown,
+			boolean isRefusal) {
+		List<BatchResult> results = new ArrayList<>();
+		this.lifecycle.disconnected(new NodeProblem(kind, reason));
+		this.lifecycle.reject(List.of(), results::add);
+		this.timers.advance(Duration.ofSeconds(1));
+		assertThat(results).containsExactly(new Answer.NotSent(shown, isRefusal));
 	}
 
 	@Test

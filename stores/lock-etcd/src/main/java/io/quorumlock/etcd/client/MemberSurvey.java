@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.records.node.RecordStoreException;
 import org.jspecify.annotations.Nullable;
 
@@ -89,7 +88,7 @@ final class MemberSurvey {
 	}
 
 	static boolean mayPass(RecordStoreException failure) {
-		return failure.problem().kind() == Kind.UNREACHABLE || failure.problem().kind() == Kind.SILENT;
+		return failure.problem().kind().isOutage();
 	}
 
 	/** Returns whether a member has reported an election since a term. */

@@ -66,8 +66,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 	}
 
 	private static boolean isOutage(Throwable failure) {
-		return failure instanceof RecordStoreException known && (known.problem().kind() == NodeProblem.Kind.UNREACHABLE
-				|| known.problem().kind() == NodeProblem.Kind.SILENT);
+		return failure instanceof RecordStoreException known && known.problem().kind().isOutage();
 	}
 
 	private static void pause(Duration time) {

@@ -1,5 +1,6 @@
 package io.quorumlock.redis.client;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.lettuce.core.api.StatefulRedisConnection;
@@ -8,9 +9,12 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeHealth;
+import io.quorumlock.NodeVote;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.RedisLocks;
+import io.quorumlock.redis.nodeset.NodeSetConflict;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
@@ -72,6 +76,39 @@ class RedisLocksTests {
 			try (QuorumLockManager locks = builder.rollCall(true).connect()) {
 				assertThat(locks.engine().rollCall().isKnown()).as("known when connect() returns").isTrue();
 				assertThat(server.execute("HEXISTS lock:{0}:v1 call")).isEqualTo(":1");
+			}
+		}
+	}
+
+	@Test
+	void callIsToldToCorrectARefusalAndNotToCheckWhetherTheServerRuns() {
+		try (RedisServer server = RedisServer.shared();
+				QuorumLockManager locks = RedisLocks.builder()
+					.nodes(server.uri() + "/9999")
+					.nodeSettings(PatientNodes.settings())
+					.connect()) {
+			assertThatExceptionOfType(QuorumUnavailableException.class)
+				.isThrownBy(() -> locks.acquire(LeaseRequest.of("orders").withWaitTime(Duration.ZERO)))
+				.withMessageContaining("no database with this number")
+				.withMessageContaining("Correct this problem, then try again")
+				.satisfies((failure) -> assertThat(failure.getVotes()).extracting(NodeVote::vote)
+					.containsExactly(NodeVote.Vote.NOT_ASKED));
+		}
+	}
+
+	@Test
+	void conflictingListOfServersIsRefusedUnlessOnlyAWarningIsWanted() throws InterruptedException {
+		try (RedisQuorum quorum = RedisQuorum.shared(3);
+				QuorumLockManager all = PatientNodes.locks("all", quorum.uris()).connect()) {
+			Voters.awaitAll(all);
+			RedisLocks.Builder alone = PatientNodes.locks("alone", quorum.uris().subList(0, 1));
+			try (QuorumLockManager refusing = alone.connect()) {
+				assertThatExceptionOfType(QuorumUnavailableException.class)
+					.isThrownBy(() -> refusing.acquire(LeaseRequest.of("orders").withWaitTime(Duration.ZERO)))
+					.withMessageContaining("instance all needs");
+			}
+			try (QuorumLockManager warning = alone.onNodeSetConflict(NodeSetConflict.WARN).connect()) {
+				assertThat(isFree(warning, "orders")).isTrue();
 			}
 		}
 	}
