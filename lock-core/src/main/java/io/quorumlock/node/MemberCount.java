@@ -1,7 +1,5 @@
 package io.quorumlock.node;
 
-import java.util.Collection;
-
 /**
  * The number of members of the roll call, which results from counting its entries.
  *
@@ -11,16 +9,5 @@ import java.util.Collection;
  * clock, or zero if any entry has had a membership view
  */
 public record MemberCount(int entries, long firstExpiry, long presentSince) {
-
-	/** Counts entries, none of which has expired. */
-	public static MemberCount of(Collection<MembershipEntry> entries) {
-		long firstExpiry = Long.MAX_VALUE;
-		long presentSince = Long.MAX_VALUE;
-		for (MembershipEntry entry : entries) {
-			firstExpiry = Math.min(firstExpiry, entry.expiresAt());
-			presentSince = Math.min(presentSince, (entry.view() != 0) ? 0 : entry.enteredAt());
-		}
-		return new MemberCount(entries.size(), firstExpiry, presentSince);
-	}
 
 }

@@ -14,6 +14,7 @@ import io.quorumlock.election.LeadershipCommand.Transfer;
 import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.term.OnGrantedFailure;
 import io.quorumlock.election.term.RoleSettings;
+import io.quorumlock.testing.Roles;
 
 /**
  * Random choices for campaigns: their settings, the commands, and how long tasks take.
@@ -41,12 +42,13 @@ final class Campaigning {
 	static RoleSettings settings(SplittableRandom random) {
 		int drain = (int) LONGEST_DRAIN.toMillis();
 		Duration longest = (random.nextInt(4) == 0) ? Duration.ofMillis(random.nextInt(500, 5000)) : null;
-		return RoleSettings.defaults()
-			.withLease(null, Duration.ofMillis(500))
-			.withDrain(millis(random, drain), random.nextInt(4) == 0, millis(random, drain))
-			.withPreference(random.nextInt(4) / 3, millis(random, 2000), longest, Duration.ofMillis(50))
-			.withStart(random.nextInt(3) == 0,
-					random.nextBoolean() ? OnGrantedFailure.LOG : OnGrantedFailure.STEP_DOWN);
+		RoleSettings settings = RoleSettings.defaults();
+		settings = Roles.withLease(settings, null, Duration.ofMillis(500));
+		settings = Roles.withDrain(settings, millis(random, drain), random.nextInt(4) == 0, millis(random, drain));
+		settings = Roles.withPreference(settings, random.nextInt(4) / 3, millis(random, 2000), longest,
+				Duration.ofMillis(50));
+		return Roles.withStart(settings, random.nextInt(3) == 0,
+				random.nextBoolean() ? OnGrantedFailure.LOG : OnGrantedFailure.STEP_DOWN);
 	}
 
 	static LeadershipCommand command(SplittableRandom random, Leadership leadership, List<SimulatedRole> all) {

@@ -1,5 +1,6 @@
 package io.quorumlock.simulation;
 
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -32,7 +33,7 @@ final class SimulatedMembership {
 
 	MemberCount attendance(long incarnation, long nowMillis) {
 		this.entries.values().removeIf((entry) -> !counts(entry, incarnation, nowMillis));
-		return MemberCount.of(this.entries.values());
+		return count(this.entries.values());
 	}
 
 	static boolean counts(@Nullable MembershipEntry entry, long incarnation, long nowMillis) {
@@ -59,6 +60,17 @@ final class SimulatedMembership {
 			this.formerEntry = oldFormerEntry;
 			this.metadata = oldMetadata;
 		};
+	}
+
+	/** Counts entries, none of which has expired. */
+	static MemberCount count(Collection<MembershipEntry> entries) {
+		long firstExpiry = Long.MAX_VALUE;
+		long presentSince = Long.MAX_VALUE;
+		for (MembershipEntry entry : entries) {
+			firstExpiry = Math.min(firstExpiry, entry.expiresAt());
+			presentSince = Math.min(presentSince, (entry.view() != 0) ? 0 : entry.enteredAt());
+		}
+		return new MemberCount(entries.size(), firstExpiry, presentSince);
 	}
 
 }

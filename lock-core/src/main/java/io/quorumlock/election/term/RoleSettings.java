@@ -54,34 +54,4 @@ public record RoleSettings(@Nullable Duration leaseTime, Duration retryInterval,
 				Duration.ofMillis(50), 0, Duration.ofSeconds(30), null, false, OnGrantedFailure.LOG);
 	}
 
-	/** Returns a copy with the given lease time and retry interval. */
-	public RoleSettings withLease(@Nullable Duration otherLeaseTime, Duration otherRetryInterval) {
-		return new RoleSettings(otherLeaseTime, otherRetryInterval, this.drainTimeout, this.releaseOnDrainTimeout,
-				this.cooldown, this.standBack, this.priority, this.minTenure, this.maxTenure, this.warmUp,
-				this.onGrantedFailure);
-	}
-
-	/** Returns a copy with the given settings for stepping down. */
-	public RoleSettings withDrain(Duration otherDrainTimeout, boolean otherReleaseOnDrainTimeout,
-			Duration otherCooldown) {
-		return new RoleSettings(this.leaseTime, this.retryInterval, otherDrainTimeout, otherReleaseOnDrainTimeout,
-				otherCooldown, this.standBack, this.priority, this.minTenure, this.maxTenure, this.warmUp,
-				this.onGrantedFailure);
-	}
-
-	/** Returns a copy with the given settings for choosing between candidates. */
-	public RoleSettings withPreference(int otherPriority, Duration otherMinTenure, @Nullable Duration otherMaxTenure,
-			Duration otherStandBack) {
-		return new RoleSettings(this.leaseTime, this.retryInterval, this.drainTimeout, this.releaseOnDrainTimeout,
-				this.cooldown, otherStandBack, otherPriority, otherMinTenure, otherMaxTenure, this.warmUp,
-				this.onGrantedFailure);
-	}
-
-	/** Returns a copy with the given settings for the start of a term. */
-	public RoleSettings withStart(boolean otherWarmUp, OnGrantedFailure otherOnGrantedFailure) {
-		return new RoleSettings(this.leaseTime, this.retryInterval, this.drainTimeout, this.releaseOnDrainTimeout,
-				this.cooldown, this.standBack, this.priority, this.minTenure, this.maxTenure, otherWarmUp,
-				otherOnGrantedFailure);
-	}
-
 }

@@ -19,13 +19,6 @@ import java.time.Duration;
 public record LinkSettings(Duration minTimeout, Duration timeout, Duration storeTimeout, int maxBatch, int breakerCalls,
 		Duration breakerWait) {
 
-	/**
-	 * Returns the default settings with a fixed timeout and no store timeout beyond it.
-	 */
-	public static LinkSettings withTimeout(Duration timeout) {
-		return withTimeouts(timeout, timeout, Duration.ZERO);
-	}
-
 	/** Returns the default settings with a timeout that adapts to the node's latency. */
 	public static LinkSettings withTimeouts(Duration min, Duration max, Duration storeTimeout) {
 		return new LinkSettings(min, max, storeTimeout, 256, 6, max.multipliedBy(10));

@@ -216,9 +216,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 	private void ask(LockName name, long above, int tokens, Consumer<QuorumLease> taken,
 			Consumer<AcquireResult> missed) {
 		if (!this.over) {
-			this.requests.add(this.locks.acquisitions()
-				.acquire(new QuorumRequest(name, this.request.leaseTime(), waitLeft(), above, tokens,
-						this.request.waiting(), List.of()), taken, missed, this));
+			this.requests.add(this.locks.acquisitions().acquire(requestFor(name, above, tokens), taken, missed, this));
 		}
 	}
 
@@ -235,6 +233,12 @@ final class WriteLockAcquirer implements VotingRoundListener {
 		giveUpAndThen(() -> this.failed.accept(result));
 	}
 
+	/** Returns a request that waits as this one does, for the time that is left. */
+	private QuorumRequest requestFor(LockName name, long above, int tokens) {
+		return new QuorumRequest(name, this.request.leaseTime(), waitLeft(), above, tokens, this.request.waiting(),
+				List.of());
+	}
+
 	/** Begins again if there is time left, because the gate or a slot has been lost. */
 	private void restart() {
 		giveUpAndThen(() -> {
@@ -242,9 +246,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 				this.failed.accept(this.locks.finder().timedOut());
 				return;
 			}
-			this.successor = new WriteLockAcquirer(
-					new QuorumRequest(lock(), this.request.leaseTime(), waitLeft(), this.request.above(),
-							this.request.tokens(), this.request.waiting(), List.of()),
+			this.successor = new WriteLockAcquirer(requestFor(lock(), this.request.above(), this.request.tokens()),
 					this.locks, this.granted, this.failed, this.votingRounds);
 			this.successor.start();
 		});

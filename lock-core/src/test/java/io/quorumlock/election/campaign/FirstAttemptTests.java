@@ -8,6 +8,7 @@ import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
+import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,7 +69,7 @@ class FirstAttemptTests {
 	@Test
 	void endsAtItsLimitIfTheOutcomeTakesLonger() {
 		TestCandidate coolingDown = new TestCandidate(this.cluster.client(),
-				RoleSettings.defaults().withDrain(Duration.ofSeconds(20), false, Duration.ofHours(1)));
+				Roles.withDrain(RoleSettings.defaults(), Duration.ofSeconds(20), false, Duration.ofHours(1)));
 		suspend(coolingDown);
 		coolingDown.leadership().command(new LeadershipCommand.Resume(PauseReason.SUSPENDED));
 		this.cluster.pass(Duration.ofSeconds(2));

@@ -21,6 +21,7 @@ import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Participation;
 import io.quorumlock.simulation.World;
+import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,8 +34,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class HandOverTests {
 
-	private static final RoleSettings SETTINGS = RoleSettings.defaults()
-		.withDrain(Duration.ofSeconds(5), false, Duration.ofSeconds(3));
+	private static final RoleSettings SETTINGS = Roles.withDrain(RoleSettings.defaults(), Duration.ofSeconds(5), false,
+			Duration.ofSeconds(3));
 
 	private final Cluster cluster = new Cluster(new World(11), 3);
 
@@ -147,7 +148,7 @@ class HandOverTests {
 
 	@Test
 	void roleIsReleasedWithWorkUnderWayIfConfigured() {
-		TestCandidate hasty = candidate(SETTINGS.withDrain(Duration.ofSeconds(5), true, Duration.ofSeconds(3)));
+		TestCandidate hasty = candidate(Roles.withDrain(SETTINGS, Duration.ofSeconds(5), true, Duration.ofSeconds(3)));
 		hasty.campaign();
 		this.cluster.pass(Duration.ofSeconds(1));
 		allCampaign();
@@ -293,11 +294,11 @@ class HandOverTests {
 
 	@Test
 	void higherPriorityTakesOverAfterTheShortestTenure() {
-		RoleSettings patient = SETTINGS.withPreference(0, Duration.ofSeconds(20), null, Duration.ofMillis(50));
+		RoleSettings patient = Roles.withPreference(SETTINGS, 0, Duration.ofSeconds(20), null, Duration.ofMillis(50));
 		TestCandidate usual = candidate(patient);
 		usual.campaign();
 		this.cluster.pass(Duration.ofSeconds(2));
-		TestCandidate better = candidate(patient.withPreference(5, Duration.ZERO, null, Duration.ofMillis(50)));
+		TestCandidate better = candidate(Roles.withPreference(patient, 5, Duration.ZERO, null, Duration.ofMillis(50)));
 		better.campaign();
 		this.cluster.pass(Duration.ofSeconds(16));
 		assertThat(usual.leads()).isTrue();
@@ -310,13 +311,13 @@ class HandOverTests {
 
 	@Test
 	void leaderKeepsTheRoleUntilABetterNewcomerMayTakeIt() {
-		RoleSettings hasty = SETTINGS.withPreference(0, Duration.ZERO, null, Duration.ofMillis(50));
+		RoleSettings hasty = Roles.withPreference(SETTINGS, 0, Duration.ZERO, null, Duration.ofMillis(50));
 		Cluster mixed = new Cluster(new World(11), 1).with(Participation.VERSION_0_4);
 		TestCandidate usual = new TestCandidate(mixed.client(), hasty);
 		usual.campaign();
 		mixed.pass(Duration.ofSeconds(2));
 		TestCandidate better = new TestCandidate(mixed.with(Participation.TAKES_PART).client(),
-				hasty.withPreference(5, Duration.ZERO, null, Duration.ofMillis(50)));
+				Roles.withPreference(hasty, 5, Duration.ZERO, null, Duration.ofMillis(50)));
 		better.campaign();
 		mixed.pass(Duration.ofSeconds(29));
 		assertThat(usual.leads()).isTrue();
@@ -327,8 +328,8 @@ class HandOverTests {
 
 	@Test
 	void higherPriorityThatStandsBackOrIsGoneTakesNothingOver() {
-		RoleSettings hasty = SETTINGS.withPreference(0, Duration.ZERO, null, Duration.ofMillis(50));
-		TestCandidate better = candidate(hasty.withPreference(5, Duration.ZERO, null, Duration.ofMillis(50)));
+		RoleSettings hasty = Roles.withPreference(SETTINGS, 0, Duration.ZERO, null, Duration.ofMillis(50));
+		TestCandidate better = candidate(Roles.withPreference(hasty, 5, Duration.ZERO, null, Duration.ofMillis(50)));
 		better.campaign();
 		this.cluster.pass(Duration.ofSeconds(1));
 		TestCandidate one = candidate(hasty);
@@ -350,8 +351,8 @@ class HandOverTests {
 
 	@Test
 	void candidateWhoseListenerHangsDoesNotTakeOver() {
-		RoleSettings hasty = SETTINGS.withPreference(0, Duration.ZERO, null, Duration.ofMillis(50));
-		TestCandidate better = candidate(hasty.withPreference(5, Duration.ZERO, null, Duration.ofMillis(50)));
+		RoleSettings hasty = Roles.withPreference(SETTINGS, 0, Duration.ZERO, null, Duration.ofMillis(50));
+		TestCandidate better = candidate(Roles.withPreference(hasty, 5, Duration.ZERO, null, Duration.ofMillis(50)));
 		better.campaign();
 		this.cluster.pass(Duration.ofSeconds(1));
 		TestCandidate other = candidate(hasty);
@@ -450,7 +451,7 @@ class HandOverTests {
 
 	@Test
 	void leaderHandsOverAfterItsLongestTenureIfThereIsACandidate() {
-		RoleSettings rotating = SETTINGS.withPreference(0, Duration.ZERO, Duration.ofSeconds(30),
+		RoleSettings rotating = Roles.withPreference(SETTINGS, 0, Duration.ZERO, Duration.ofSeconds(30),
 				Duration.ofMillis(50));
 		TestCandidate one = candidate(rotating);
 		one.campaign();

@@ -12,6 +12,7 @@ import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
+import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,8 +111,8 @@ class SpreadTests {
 
 	@Test
 	void longestTenureGoesRound() {
-		RoleSettings rotating = RoleSettings.defaults()
-			.withPreference(0, Duration.ZERO, Duration.ofSeconds(30), Duration.ofMillis(50));
+		RoleSettings rotating = Roles.withPreference(RoleSettings.defaults(), 0, Duration.ZERO, Duration.ofSeconds(30),
+				Duration.ofMillis(50));
 		for (int i = 0; i < 4; i++) {
 			start(rotating, ROLES.subList(0, 1));
 		}

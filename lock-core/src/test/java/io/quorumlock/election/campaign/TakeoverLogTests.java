@@ -10,6 +10,7 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.RecordedLog;
+import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,7 +115,7 @@ class TakeoverLogTests {
 	private TestCandidate start(String id, int leaseSeconds) {
 		TestCandidate candidate = new TestCandidate(
 				this.cluster.client((QuorumSettings settings) -> QuorumSettings.defaults("test", id, 1)),
-				RoleSettings.defaults().withLease(Duration.ofSeconds(leaseSeconds), Duration.ofSeconds(5)));
+				Roles.withLease(RoleSettings.defaults(), Duration.ofSeconds(leaseSeconds), Duration.ofSeconds(5)));
 		candidate.campaign();
 		this.cluster.pass(Duration.ofMillis(100));
 		return candidate;

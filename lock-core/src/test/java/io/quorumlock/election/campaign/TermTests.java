@@ -25,6 +25,7 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.World;
+import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,7 +46,7 @@ class TermTests {
 	@Test
 	void withWarmUpTheGateOpensAfterTheListeners() {
 		TestCandidate warming = new TestCandidate(this.cluster.client(),
-				RoleSettings.defaults().withStart(true, OnGrantedFailure.LOG));
+				Roles.withStart(RoleSettings.defaults(), true, OnGrantedFailure.LOG));
 		warming.listener = (event) -> {
 			if (event instanceof LeadershipGranted) {
 				assertThat(event.isCurrent()).isTrue();
@@ -64,7 +65,7 @@ class TermTests {
 	@Test
 	void riskThatAroseDuringWarmUpIsToldOnceTheGateIsOpen() {
 		TestCandidate warming = new TestCandidate(this.cluster.client(),
-				RoleSettings.defaults().withStart(true, OnGrantedFailure.LOG));
+				Roles.withStart(RoleSettings.defaults(), true, OnGrantedFailure.LOG));
 		warming.listener = (event) -> {
 			if (event instanceof LeadershipGranted) {
 				this.cluster.host(0).stop();
@@ -85,7 +86,7 @@ class TermTests {
 	@Test
 	void instanceWhoseListenerFailsMayGiveTheRoleUp() {
 		TestCandidate failing = new TestCandidate(this.cluster.client(),
-				RoleSettings.defaults().withStart(false, OnGrantedFailure.STEP_DOWN));
+				Roles.withStart(RoleSettings.defaults(), false, OnGrantedFailure.STEP_DOWN));
 		failing.listener = (event) -> {
 			if (event instanceof LeadershipGranted) {
 				throw new IllegalStateException("listener");
@@ -213,7 +214,7 @@ class TermTests {
 
 	@Test
 	void crashedLeaderIsReplacedAsSoonAsItsLeaseHasExpired() {
-		RoleSettings settings = RoleSettings.defaults().withLease(Duration.ofSeconds(3), Duration.ofSeconds(1));
+		RoleSettings settings = Roles.withLease(RoleSettings.defaults(), Duration.ofSeconds(3), Duration.ofSeconds(1));
 		TestCandidate[] candidates = new TestCandidate[4];
 		for (int i = 0; i < candidates.length; i++) {
 			candidates[i] = new TestCandidate(this.cluster.client(), settings);
@@ -307,7 +308,7 @@ class TermTests {
 	@Test
 	void candidateWhoseSubscriptionIsLateSoonKnowsTheOthers() {
 		TestCandidate late = new TestCandidate(this.cluster.client(),
-				RoleSettings.defaults().withLease(null, Duration.ofMillis(200)));
+				Roles.withLease(RoleSettings.defaults(), null, Duration.ofMillis(200)));
 		this.first.campaign();
 		this.cluster.pass(Duration.ofMillis(100));
 		late.campaign();

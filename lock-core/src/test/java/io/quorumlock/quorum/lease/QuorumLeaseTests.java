@@ -113,8 +113,9 @@ class QuorumLeaseTests {
 		// Holds at any speed: the timeout is in virtual time.
 		List<NodeLink> links = this.client.connections()
 			.stream()
-			.map((node) -> new NodeLink(node, LinkSettings.withTimeout(Duration.ofMillis(50)), process.clock(),
-					process))
+			.map((node) -> new NodeLink(node,
+					LinkSettings.withTimeouts(Duration.ofMillis(50), Duration.ofMillis(50), Duration.ZERO),
+					process.clock(), process))
 			.toList();
 		EngineThread thread = new EngineThread(process.clock(), process, process);
 		VotingNodes nodes = new VotingNodes(links, QuorumSettings.majority(NODES),

@@ -7,6 +7,7 @@ import java.util.Set;
 
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -49,8 +50,8 @@ class RoleCheckTests {
 	}
 
 	private static void check(Set<String> configured, Duration phaseTimeout, String... roles) {
-		new RoleCheck((role) -> RoleSettings.defaults().withDrain(DRAINS.get(role), false, Duration.ZERO), configured,
-				phaseTimeout)
+		new RoleCheck((role) -> Roles.withDrain(RoleSettings.defaults(), DRAINS.get(role), false, Duration.ZERO),
+				configured, phaseTimeout)
 			.check(List.of(roles));
 	}
 

@@ -114,7 +114,7 @@ class StatusSteps implements StatusTables {
 	}
 
 	final MemberCount count(Incarnation incarnation, Predicate<MembershipEntry> counts) throws SQLException {
-		return this.steps.step(() -> MemberCount.of(this.database.view.entries.values()
+		return this.steps.step(() -> SimulatedMembership.count(this.database.view.entries.values()
 			.stream()
 			.filter((entry) -> entry.incarnation() == incarnation.startedAt() && counts.test(entry))
 			.toList()));

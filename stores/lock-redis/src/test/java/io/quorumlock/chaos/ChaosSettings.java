@@ -8,6 +8,7 @@ import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.testing.Roles;
 
 /**
  * What clients and nemesis agree on: leases so short that faults outlast them.
@@ -43,9 +44,9 @@ final class ChaosSettings {
 	}
 
 	static RoleSettings role() {
-		return RoleSettings.defaults()
-			.withLease(null, Duration.ofMillis(200))
-			.withDrain(LEASE_TIME, false, Duration.ofMillis(100));
+		RoleSettings settings = RoleSettings.defaults();
+		settings = Roles.withLease(settings, null, Duration.ofMillis(200));
+		return Roles.withDrain(settings, LEASE_TIME, false, Duration.ofMillis(100));
 	}
 
 	static RedisNodeSettings node() {

@@ -8,6 +8,7 @@ import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testing.Roles;
 import io.quorumlock.testkit.TestTimeouts;
 
 /**
@@ -56,9 +57,9 @@ record InstanceSettings(String id, Duration leaseTime, Duration nodeTimeout, Lis
 	}
 
 	RoleSettings election() {
-		return RoleSettings.defaults()
-			.withLease(null, ELECTION_RETRY)
-			.withDrain(TestTimeouts.LIMIT, false, ELECTION_RETRY);
+		RoleSettings settings = RoleSettings.defaults();
+		settings = Roles.withLease(settings, null, ELECTION_RETRY);
+		return Roles.withDrain(settings, TestTimeouts.LIMIT, false, ELECTION_RETRY);
 	}
 
 	List<String> toArguments() {

@@ -13,6 +13,7 @@ import io.quorumlock.election.RoleStatus;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.listener.StoppedContainer;
+import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -111,7 +112,7 @@ class LeadershipHealthIndicatorTests {
 	private Health health(String... campaigns) {
 		return ((HealthIndicator) new HealthIndicatorFactoryBean(
 				() -> new LeadershipHealthIndicator(this.election, () -> Set.of(campaigns),
-						(role) -> RoleSettings.defaults().withDrain(this.drainTimeout, false, Duration.ZERO),
+						(role) -> Roles.withDrain(RoleSettings.defaults(), this.drainTimeout, false, Duration.ZERO),
 						(role) -> this.stopped))
 			.getObject()).health();
 	}

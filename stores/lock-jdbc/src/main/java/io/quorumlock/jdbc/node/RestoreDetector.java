@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.MissingKeysException;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.TableKeys;
 import io.quorumlock.log.WarnOnce;
@@ -86,11 +85,8 @@ final class RestoreDetector {
 	/** Fails while a restore seems to be running, or if one has damaged the tables. */
 	void requireNoRestore(Connection connection, Dialect dialect, TableKeys keys) throws SQLException {
 		List<String> keyless = keys.missing();
-		String repair = keyless.isEmpty() ? "" : keys.repair(keyless);
-		logIfLasting(repair);
-		if (!keyless.stream().allMatch(TableKeys.FENCE::equals)) {
-			throw new MissingKeysException(repair);
-		}
+		logIfLasting(keyless.isEmpty() ? "" : keys.repair(keyless));
+		TableKeys.requireNoneIn(keyless);
 		requireNoDroppedTables(connection, dialect);
 	}
 

@@ -16,16 +16,8 @@ public final class MissingKeysException extends SQLException {
 	@Serial
 	private static final long serialVersionUID = 1L;
 
-	private final String repair;
-
-	public MissingKeysException(String repair) {
+	public MissingKeysException() {
 		super(REASON, STATE);
-		this.repair = repair;
-	}
-
-	/** Returns the statements that repair the tables. */
-	public String repair() {
-		return this.repair;
 	}
 
 }

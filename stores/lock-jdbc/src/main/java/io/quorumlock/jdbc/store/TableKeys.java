@@ -80,9 +80,13 @@ public final class TableKeys {
 	 * @throws MissingKeysException if a table other than the fence table lacks its key
 	 */
 	public void require() throws SQLException {
-		List<String> tables = missing();
-		if (!tables.stream().allMatch(FENCE::equals)) {
-			throw new MissingKeysException(repair(tables));
+		requireNoneIn(missing());
+	}
+
+	/** Does what {@link #require()} does, with the result of {@link #missing()}. */
+	public static void requireNoneIn(List<String> missing) throws MissingKeysException {
+		if (!missing.stream().allMatch(FENCE::equals)) {
+			throw new MissingKeysException();
 		}
 	}
 

@@ -11,6 +11,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.testing.Roles;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Cases;
@@ -85,8 +86,8 @@ class IdleStatementsTests {
 	}
 
 	private static QuorumLeaderElection election(QuorumLockManager manager) {
-		return new QuorumLeaderElection(manager, (role) -> RoleSettings.defaults().withLease(null, RETRY_INTERVAL),
-				(event) -> {
+		return new QuorumLeaderElection(manager,
+				(role) -> Roles.withLease(RoleSettings.defaults(), null, RETRY_INTERVAL), (event) -> {
 				});
 	}
 

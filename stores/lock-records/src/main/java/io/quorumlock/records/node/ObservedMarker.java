@@ -11,10 +11,6 @@ import io.quorumlock.records.node.RecordStore.Clock;
  */
 record ObservedMarker(StoredMarker marker, String version, Clock clock, long nowMicros) {
 
-	long nowMillis() {
-		return this.nowMicros / 1000;
-	}
-
 	boolean hasIncarnationOf(ObservedMarker other) {
 		return this.marker.incarnation().startedAt() == other.marker.incarnation().startedAt();
 	}
