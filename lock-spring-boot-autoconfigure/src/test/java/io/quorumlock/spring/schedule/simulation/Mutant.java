@@ -23,10 +23,10 @@ enum Mutant {
 
 	ROUND_ENDS_WITH_ITS_CALL("item.ItemRound#isActive", FixedValue.value(false), "I14", JobKind.SYNC, Fault.HANG),
 
-	SAVE_IS_NOT_REPEATED("ledger.RepeatedSave#isWorthRepeating", FixedValue.value(false), "Twice", JobKind.POLL,
+	SAVE_IS_NOT_REPEATED("repository.RepeatedSave#isWorthRepeating", FixedValue.value(false), "Twice", JobKind.POLL,
 			Fault.OUTAGE),
 
-	CALLS_MAY_OVERLAP("watch.JobState#begin", FixedValue.value(true), "Overlap", JobKind.POLL, Fault.HANG),
+	CALLS_MAY_OVERLAP("polling.JobState#begin", FixedValue.value(true), "Overlap", JobKind.POLL, Fault.HANG),
 
 	ITEMS_ARE_NOT_DECORATED("item.RoundCall#decorated", FixedValue.argument(1), "Thread", JobKind.POLL, Fault.HANG),
 
@@ -38,24 +38,24 @@ enum Mutant {
 
 	NOTHING_IS_OVERDUE("timing.JobTiming#overdue", FixedValue.nullValue(), "Overdue", JobKind.REMINDERS, Fault.OUTAGE),
 
-	SCHEDULE_APPLIES_TO_THE_PAST("ledger.ScheduleRegister#inForceSince", FixedValue.nullValue(), "Past",
+	SCHEDULE_APPLIES_TO_THE_PAST("repository.ScheduleRegister#inForceSince", FixedValue.nullValue(), "Past",
 			JobKind.INVOICES, Fault.RESCHEDULE),
 
-	JOB_IS_KNOWN_BY_ITS_CLASS("ledger.JobRepository#identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
+	JOB_IS_KNOWN_BY_ITS_CLASS("repository.JobRepository#identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
 			Fault.RENAME),
 
 	PAUSE_LETS_QUEUED_ITEMS_RUN("item.ItemQueue#mayBegin", FixedValue.value(true), "Pause", JobKind.POLL, Fault.PAUSE),
 
-	REPLACED_TASK_IS_NOT_FOLLOWED("watch.CurrentSchedule#changeTo", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
+	REPLACED_TASK_IS_NOT_FOLLOWED("polling.CurrentSchedule#changeTo", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
 			Fault.REFRESH),
 
 	SWITCHING_OFF_IS_NOT_RECORDED("run.JobCoordinator#registerDisabled", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
 			Fault.REFRESH),
 
-	REFRESH_APPLIES_TO_THE_PAST("watch.CurrentSchedule#renewRegister", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
+	REFRESH_APPLIES_TO_THE_PAST("polling.CurrentSchedule#renewRegister", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
 			Fault.REFRESH),
 
-	REFRESH_KEEPS_THE_LEGACY_KEYS("ledger.JobRepository#follow", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
+	REFRESH_KEEPS_THE_LEGACY_KEYS("repository.JobRepository#follow", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
 			Fault.REFRESH, Fault.RENAME),
 
 	RUNS_ARE_LOST_WITH_THE_LOCKS("simulation.SimulatedStore#keepsRuns", FixedValue.value(false), "Forgotten",
@@ -64,8 +64,8 @@ enum Mutant {
 	PAUSE_IS_LOST_WITH_THE_LOCKS("simulation.SimulatedStore#keepsPauses", FixedValue.value(false), "Pause",
 			JobKind.INVOICES, Fault.PAUSE, Fault.BLACKOUT),
 
-	LOST_PAUSE_IS_NOT_RESTORED("ledger.JobPauses#repair", StubMethod.INSTANCE, "Pause", JobKind.INVOICES, Fault.PAUSE,
-			Fault.CRASH, Fault.RESTART);
+	LOST_PAUSE_IS_NOT_RESTORED("repository.JobPauses#repair", StubMethod.INSTANCE, "Pause", JobKind.INVOICES,
+			Fault.PAUSE, Fault.CRASH, Fault.RESTART);
 
 	private final String method;
 
