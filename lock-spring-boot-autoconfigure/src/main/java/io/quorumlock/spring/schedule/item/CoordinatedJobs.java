@@ -21,6 +21,7 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.lock.key.KeyText;
 import io.quorumlock.spring.schedule.polling.JobPoller;
+import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
@@ -156,14 +157,14 @@ public final class CoordinatedJobs implements Jobs {
 	private void save(JobPoller job, @Nullable JobPause pause) {
 		this.coordinator.host().store().requirePauses(job.job().name());
 		Futures.await(job.job().pauses().save(pause));
-		job.pollSoon();
+		job.on(PollEvent.PAUSE_CHANGED);
 	}
 
 	@Override
 	public void run(String name) {
 		JobPoller job = this.coordinator.registry().find(name);
 		publish(JobCommand.Type.JOB_RUN_REQUESTED, job, null, "is asked to run now");
-		job.requestRun();
+		job.operator().request();
 	}
 
 	@Override

@@ -24,6 +24,7 @@ import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobPoller;
+import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
@@ -156,14 +157,12 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		RunResult result = poller.operator().begin(taskCall.reason());
 		if (result == null) {
 			taskCall.skip();
-			poller.refused();
+			poller.on(PollEvent.CALL_REFUSED);
 			return;
 		}
 		taskCall.onEnd((failure) -> {
-			if (poller.job().end()) {
-				poller.requestRun();
-			}
-			poller.pollSoon();
+			poller.operator().end();
+			poller.on(PollEvent.ITEM_CALL_ENDED);
 		});
 		RoundCall call = call(job, taskCall);
 		if (taskCall.reason() == CallReason.OPERATOR) {
@@ -249,7 +248,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		JobHost host = this.coordinator.host();
 		ItemQueue queue = new ItemQueue(poller.job(), host,
 				() -> new ItemRunner(poller.job(), host, this.beans.getBean(LockManager.class), this.requests));
-		poller.watch(queue);
+		poller.takePartIn(queue);
 		return Optional.of(new ItemJob(call, poller, queue));
 	}
 

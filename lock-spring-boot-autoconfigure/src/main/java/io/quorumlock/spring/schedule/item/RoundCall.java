@@ -17,6 +17,7 @@ import io.quorumlock.job.internal.RunScope;
 import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.polling.SkipLog;
 import io.quorumlock.spring.schedule.run.RunDecision;
@@ -85,7 +86,7 @@ final class RoundCall {
 			taskCall.onEnd((failure) -> {
 				scope.close();
 				queue.endCall(joined, failure);
-				poller.plan();
+				poller.on(PollEvent.ROUND_CHANGED);
 			});
 		}
 	}
@@ -157,7 +158,7 @@ final class RoundCall {
 			former.add(added);
 		});
 		this.queue.offer(joined, steps, threads);
-		this.poller.plan();
+		this.poller.on(PollEvent.ROUND_CHANGED);
 	}
 
 	/** Has the outcome of the round reported once all items have a result. */

@@ -56,12 +56,12 @@ public final class CallFilter {
 		boolean isDone = isDone(scheduled, reason);
 		if (isDone || (isQuerying && this.job.pauses().current() != null)) {
 			SkipLog.skipped(this.job, isDone ? SkipLog.NOT_DUE : SkipLog.PAUSED);
-			this.poller.decided();
+			this.poller.on(PollEvent.CALL_DECIDED);
 			return true;
 		}
 		if (isQuerying && this.stateReader.isRunningElsewhere()) {
 			SkipLog.skipped(this.job, "it is running on another instance");
-			this.poller.yielded();
+			this.poller.on(PollEvent.CALL_YIELDED);
 			return true;
 		}
 		this.queriesFirst = false;

@@ -2,21 +2,16 @@ package io.quorumlock.spring.schedule.polling;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 import io.quorumlock.LockException;
-import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.JobStatus;
-import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.spring.schedule.timing.JobTiming;
-import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -29,33 +24,23 @@ import org.slf4j.event.Level;
  * run of a dead instance is taken over, and how an instance joins a round. The polls also
  * keep the job's status up to date.
  * <p>
- * The watch never runs the method, and never decides that it runs. Its call goes the same
- * way as Spring's own, with the same scheduler, proxy and error handler, and the decision
- * is made under the lock. A superfluous call is therefore skipped.
+ * The poller never runs the method, and never decides that it runs. Its call goes the
+ * same way as Spring's own, with the same scheduler, proxy and error handler, and the
+ * decision is made under the lock. A superfluous call is therefore skipped.
  * <p>
- * One poll (a <em>look</em>) refreshes the {@link JobState}, lets the {@link JobCopier}
- * work, checks that the lock is free if a call is wanted, and then submits the call or
- * plans the next look. Three flags describe the calls:
- * <ul>
- * <li>{@code refused}: a call came, but could not decide, for example because the lock
- * was taken. The watch no longer waits for Spring's own call.</li>
- * <li>{@code calling}: a submitted call has not ended. There is at most one such
- * call.</li>
- * <li>{@code unanswered}: the submitted call, or Spring's own, has not reported back. If
- * it ends like that, other advice has skipped the method, and the watch submits no
- * further call until the history changes or another call reports.</li>
- * </ul>
+ * The poller only feeds {@linkplain PollEvent events} to the {@link PollState}, and
+ * carries out the effects. Other classes report their events with {@link #on}. A poll
+ * refreshes the {@link JobState}, lets the {@link JobCopier} work, checks that the lock
+ * is free if a call is needed, and ends with the finding of the
+ * {@link MissedRunDetector}.
  * <p>
- * The {@link PollTimer} runs one look at a time. A look begins in a batch of the
- * {@link SharedPolls}, acts on the shared timer thread, and never blocks, so it occupies
- * no thread of the scheduler. Calls report back from the scheduler's threads. The monitor
- * guards the flags.
+ * The {@link PollTimer} runs one poll at a time. A poll begins in a batch of the
+ * {@link SharedPolls}, ends on the shared timer thread, and never blocks, so it occupies
+ * no thread of the scheduler. Thread-safe.
  */
 public final class JobPoller {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobPoller.class);
-
-	private static final Duration FIRST_RETRY = Duration.ofMillis(50);
 
 	private final JobState job;
 
@@ -69,29 +54,16 @@ public final class JobPoller {
 
 	private final CallFilter filter;
 
-	private final PollSchedule plan;
+	private final MissedRunDetector detector;
+
+	private final PollSchedule schedule;
 
 	private final PollTimer timer;
 
 	private volatile RoundParticipation rounds = RoundParticipation.NONE;
 
-	/**
-	 * Whether a call has come without deciding, since the job was last seen not to be
-	 * due.
-	 */
-	private boolean refused;
-
-	/** Whether a call has been submitted to the scheduler and has not ended. */
-	private boolean calling;
-
-	/** Whether the last call has not reached the lock. */
-	private boolean unanswered;
-
-	/** The history as it was known when the last call was submitted. */
-	private RunHistory historyAtCall = RunHistory.EMPTY;
-
-	/** The delay before the look that follows a refused call. It doubles each time. */
-	private Duration retry = FIRST_RETRY;
+	/** Is only replaced in {@link #on}, under the monitor. */
+	private volatile PollState state = PollState.INITIAL;
 
 	/** Logs one error until a poll succeeds again. */
 	private final WarnOnce errorLog = new WarnOnce(logger);
@@ -101,10 +73,11 @@ public final class JobPoller {
 		this.host = host;
 		this.stateReader = new JobStateReader(job, host);
 		this.copier = new JobCopier(job, host);
-		this.operator = new OperatorRuns(job, host, this::plan);
+		this.operator = new OperatorRuns(job, host, () -> on(PollEvent.OPERATOR_CALL_ENDED));
 		this.filter = new CallFilter(this, job, this.stateReader);
-		this.plan = new PollSchedule(job, host, this::hasItems);
-		this.timer = new PollTimer(host, this.plan, this::poll);
+		this.detector = new MissedRunDetector(job, host, this.stateReader);
+		this.schedule = new PollSchedule(job, host, this::hasItems);
+		this.timer = new PollTimer(host, this.schedule, this::poll);
 	}
 
 	public JobState job() {
@@ -119,7 +92,7 @@ public final class JobPoller {
 		return this.filter;
 	}
 
-	public void watch(RoundParticipation joined) {
+	public void takePartIn(RoundParticipation joined) {
 		this.rounds = joined;
 	}
 
@@ -131,8 +104,8 @@ public final class JobPoller {
 		return this.rounds.hasItems();
 	}
 
-	synchronized boolean isCalling() {
-		return this.calling;
+	boolean isCalling() {
+		return this.state.isCalling();
 	}
 
 	@Nullable String livingHolder(Duration within) {
@@ -153,100 +126,58 @@ public final class JobPoller {
 
 	/** Starts polling, unless it has been started before. */
 	public void begin() {
-		if (!this.timer.start()) {
-			return;
+		if (this.timer.start()) {
+			on(this.detector.isBlind() ? PollEvent.STARTED_BLIND : PollEvent.STARTED);
 		}
-		synchronized (this) {
-			// If the stored runs cannot be queried, only a call can find out whether a
-			// run was missed
-			this.refused |= isBlind();
-		}
-		pollSoon();
 	}
 
-	/**
-	 * Returns whether the watch cannot query the job's runs, because the application has
-	 * its own lock manager or because the job's lock is not known yet.
-	 */
-	private boolean isBlind() {
-		return !this.host.store().canBeQueried() || !this.job.type().isLockKnown();
-	}
-
-	public void pollSoon() {
-		this.timer.pollIn(Duration.ZERO);
-	}
-
-	/**
-	 * Records that a call could not decide whether the job is due, for example because
-	 * the lock was taken, and plans another look soon.
-	 */
-	public void refused() {
-		Duration pause;
-		synchronized (this) {
-			this.refused = true;
-			this.unanswered = false;
-			pause = this.retry;
-			this.retry = Collections.min(List.of(pause.multipliedBy(2), PollSchedule.WAITING));
-		}
-		this.timer.pollIn(pause);
-	}
-
-	/**
-	 * Records that a call has left the job to another instance, which seems to be running
-	 * it. The next poll checks that.
-	 */
-	public void yielded() {
-		synchronized (this) {
-			this.unanswered = false;
-		}
-		this.plan.yielded();
-		plan();
-	}
-
-	/**
-	 * Notes that Spring's own call has begun. If other advice keeps that call from the
-	 * lock, or moves it to another thread, the same would happen to an extra call.
-	 */
-	public void tickBegins() {
+	/** Feeds an event to the state machine, and carries out the effect. */
+	public void on(PollEvent event) {
 		RunHistory history = this.job.view().history();
+		PollState.Transition transition;
 		synchronized (this) {
-			this.unanswered = true;
-			this.historyAtCall = history;
+			transition = this.state.on(event, history);
+			this.state = transition.next();
+		}
+		switch (transition.effect()) {
+			case PLAN -> this.timer.plan();
+			case PLAN_LATER -> {
+				this.schedule.leaveTimeForOtherInstance();
+				this.timer.plan();
+			}
+			case POLL -> this.timer.pollIn(transition.delay());
+			case POLL_WHEN_DUE -> pollWhenDue();
+			case SUBMIT_CALL -> submitCall();
+			case NONE -> {
+			}
 		}
 	}
 
-	/**
-	 * Notes that Spring's own call has reached the lock, or has failed for a reason that
-	 * may pass.
-	 */
-	public synchronized void allowExtraCall() {
-		this.unanswered = false;
-	}
-
-	/** Notes that a call has decided whether the job is due. */
-	public void decided() {
-		synchronized (this) {
-			this.refused = false;
-			this.unanswered = false;
-			this.retry = FIRST_RETRY;
+	private void pollWhenDue() {
+		JobTiming timing = this.job.timing(this.job.view());
+		Instant at = timing.callAt(true);
+		if (at != null && at.isAfter(timing.now())) {
+			this.timer.pollIn(Duration.between(timing.now(), at));
 		}
-		plan();
 	}
 
-	/** Plans the next look from what is known, without asking the store. */
-	public void plan() {
-		this.timer.plan();
-	}
-
-	/** Submits an operator's run to the scheduler. */
-	public void requestRun() {
-		this.operator.request();
+	private void submitCall() {
+		boolean isSubmitted = false;
+		try {
+			TaskHandle handle = this.job.origin().handle();
+			isSubmitted = handle != null && handle.call(CallReason.CATCH_UP, () -> on(PollEvent.EXTRA_CALL_ENDED));
+		}
+		finally {
+			if (!isSubmitted) {
+				on(PollEvent.EXTRA_CALL_REJECTED);
+			}
+		}
 	}
 
 	/** Continues after the application was stopped. */
 	public void restart() {
 		this.operator.restart();
-		pollSoon();
+		on(PollEvent.CONTEXT_RESTARTED);
 	}
 
 	public void close() {
@@ -263,12 +194,16 @@ public final class JobPoller {
 		return CompletableFuture.completedFuture(null)
 			.thenCompose((begun) -> refresh())
 			.thenCompose((done) -> this.copier.copyIfNeeded())
-			.thenCompose((done) -> isWanted() ? awaitLock() : CompletableFuture.completedFuture(false))
-			.thenAcceptAsync(this::act, ownThread)
+			.thenCompose((done) -> this.detector.needsCall(this.state, this.rounds) ? awaitLock()
+					: CompletableFuture.completedFuture(false))
+			.thenAcceptAsync((isLockFree) -> {
+				this.rounds.proceed();
+				on(this.detector.finding(this.state, this.rounds, isLockFree));
+			}, ownThread)
 			.whenComplete((done, failure) -> {
 				if (failure != null) {
 					logFailure(Futures.cause(failure));
-					this.timer.pollIn(PollSchedule.WAITING);
+					on(PollEvent.POLL_FAILED);
 				}
 				else {
 					this.errorLog.reset();
@@ -295,86 +230,8 @@ public final class JobPoller {
 	}
 
 	private CompletableFuture<Boolean> awaitLock() {
-		return isBlind() ? CompletableFuture.completedFuture(true)
+		return this.detector.isBlind() ? CompletableFuture.completedFuture(true)
 				: this.job.type().awaitLock(this.stateReader, this::refresh);
-	}
-
-	/**
-	 * Submits a call if one is needed, and requests another look if the plan is too slow.
-	 */
-	private void act(boolean isLockFree) {
-		this.rounds.proceed();
-		if (isWanted()) {
-			if (!isLockFree || !call()) {
-				this.timer.pollIn(isLockFree ? PollSchedule.WAITING : FIRST_RETRY);
-			}
-			return;
-		}
-		JobTiming timing = this.job.timing(this.job.view());
-		Instant next = timing.next();
-		boolean isEarly;
-		synchronized (this) {
-			isEarly = this.refused && next != null && next.isBefore(timing.now().plus(Schedule.TOLERANCE));
-			this.refused = isEarly || (this.refused && isBlind());
-		}
-		Instant at = isEarly ? timing.callAt(true) : null;
-		if (at != null && at.isAfter(timing.now())) {
-			this.timer.pollIn(Duration.between(timing.now(), at));
-		}
-	}
-
-	/** Whether this instance should call the method, provided that its lock is free. */
-	private boolean isWanted() {
-		TaskHandle handle = this.job.origin().handle();
-		Instant now = this.job.now();
-		if (handle == null || handle.timing().notBefore().isAfter(now) || this.host.isStopped() || this.job.isBusy()
-				|| this.job.pauses().current() != null || !this.job.type().mayRunHere()
-				|| this.stateReader.isRunningElsewhere()) {
-			return false;
-		}
-		JobView view = this.job.view();
-		boolean isRefused;
-		synchronized (this) {
-			// Other advice may have skipped the last call before it reached the lock. Do
-			// not repeat such a call again and again
-			if (this.calling || (this.unanswered && this.historyAtCall.equals(view.history()))) {
-				return false;
-			}
-			isRefused = this.refused;
-		}
-		if (isRefused && isBlind() && this.job.definition().onMissed() == OnMissed.RUN) {
-			return true;
-		}
-		Instant at = this.job.timing(this.job.type().runKind().withoutHolder(view)).callAt(isRefused);
-		Instant ready = handle.timing().notBefore().plus(isRefused ? Duration.ZERO : Schedule.TOLERANCE);
-		return (at != null && !at.isAfter(now) && !ready.isAfter(now)) || this.rounds.isToBeJoined(view);
-	}
-
-	private boolean call() {
-		TaskHandle handle = this.job.origin().handle();
-		RunHistory history = this.job.view().history();
-		synchronized (this) {
-			this.calling = true;
-			this.unanswered = true;
-			this.historyAtCall = history;
-		}
-		boolean isSubmitted = false;
-		try {
-			isSubmitted = handle != null && handle.call(CallReason.CATCH_UP, this::called);
-			return isSubmitted;
-		}
-		finally {
-			if (!isSubmitted) {
-				synchronized (this) {
-					this.unanswered = false;
-					this.calling = false;
-				}
-			}
-		}
-	}
-
-	private synchronized void called() {
-		this.calling = false;
 	}
 
 }

@@ -44,7 +44,7 @@ final class LeaderJob extends SingleRunJob {
 	public void endedWithoutLease(JobPoller poller) {
 		// This instance is a follower. The watch need not retry, because it is woken when
 		// the role is granted
-		poller.decided();
+		poller.on(PollEvent.CALL_DECIDED);
 	}
 
 }

@@ -93,6 +93,13 @@ public final class OperatorRuns {
 		return result;
 	}
 
+	/** Marks the job as idle, and submits the run that was asked for meanwhile. */
+	public void end() {
+		if (this.job.end()) {
+			request();
+		}
+	}
+
 	/** Submits the run that was asked for while the application was stopped. */
 	void restart() {
 		boolean again;

@@ -59,9 +59,9 @@ final class PollSchedule {
 	}
 
 	/**
-	 * Notes that another instance seems to run the job, which the next poll may confirm.
+	 * Puts off the next poll, because another instance seems to run the job.
 	 */
-	void yielded() {
+	void leaveTimeForOtherInstance() {
 		this.yieldedAt.compareAndSet(null, this.host.time().nanos());
 	}
 

@@ -18,6 +18,7 @@ import io.quorumlock.spring.schedule.polling.JobListener;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
@@ -112,10 +113,10 @@ public final class JobCoordinator
 		JobPoller poller = (owner != null && call.reason() == CallReason.TICK && !call.isOneTime())
 				? this.registry.declared(owner) : null;
 		if (poller != null && poller.job().type().isAnnotated()) {
-			poller.tickBegins();
+			poller.on(PollEvent.TICK_BEGAN);
 			call.onEnd((failure) -> {
 				if (failure != null) {
-					poller.allowExtraCall();
+					poller.on(PollEvent.TICK_FAILED);
 				}
 			});
 		}
@@ -130,7 +131,7 @@ public final class JobCoordinator
 		}
 		if (poller.job().definition().isEnabled()) {
 			poller.begin();
-			poller.pollSoon();
+			poller.on(PollEvent.SCHEDULE_CHANGED);
 		}
 		else {
 			registerDisabled(poller.job());
@@ -158,7 +159,7 @@ public final class JobCoordinator
 		for (JobPoller poller : this.registry.enabled()) {
 			if (role.equals(poller.job().type().role())) {
 				poller.begin();
-				poller.refused();
+				poller.on(PollEvent.ROLE_GRANTED);
 			}
 		}
 	}
@@ -180,7 +181,7 @@ public final class JobCoordinator
 			return null;
 		}
 		if (taskCall.reason() == CallReason.TICK) {
-			poller.allowExtraCall();
+			poller.on(PollEvent.TICK_REACHED_LOCK);
 		}
 		ScheduledCall call = taskCall.attachment(poller, ScheduledCall.class,
 				() -> new ScheduledCall(this.host, poller, scheduled, taskCall));

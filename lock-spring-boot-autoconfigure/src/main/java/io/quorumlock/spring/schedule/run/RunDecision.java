@@ -18,6 +18,7 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.SkipLog;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
@@ -105,12 +106,12 @@ public final class RunDecision {
 		Obstacles found = Futures.await(Objects.requireNonNullElseGet(this.obstacles, this::ask));
 		if (found.isPaused()) {
 			SkipLog.skipped(this.job, SkipLog.PAUSED);
-			this.poller.decided();
+			this.poller.on(PollEvent.CALL_DECIDED);
 			return true;
 		}
 		if (found.isRecovering() || this.host.store().grantsShortLeases()) {
 			SkipLog.skipped(this.job, "the store or this instance has just started, so the run is postponed");
-			this.poller.refused();
+			this.poller.on(PollEvent.CALL_REFUSED);
 			return true;
 		}
 		return false;
@@ -134,7 +135,7 @@ public final class RunDecision {
 		if (timing.view().newerFormat().isEmpty()) {
 			this.job.recordSuccess();
 		}
-		this.poller.decided();
+		this.poller.on(PollEvent.CALL_DECIDED);
 	}
 
 	/** Logs that a run begins, if it catches up a run that was missed or cut short. */
@@ -194,10 +195,10 @@ public final class RunDecision {
 		}
 		if (refusal instanceof LockNotAcquiredException taken
 				&& taken.getHolder().filter(this::isOtherRunner).isPresent()) {
-			this.poller.yielded();
+			this.poller.on(PollEvent.CALL_YIELDED);
 		}
 		else {
-			this.poller.refused();
+			this.poller.on(PollEvent.CALL_REFUSED);
 		}
 	}
 

@@ -277,9 +277,7 @@ public final class ScheduledCall {
 			}
 		}
 		finally {
-			if (this.job.end()) {
-				this.poller.requestRun();
-			}
+			this.poller.operator().end();
 		}
 	}
 

@@ -17,6 +17,7 @@ import io.quorumlock.spring.method.call.ForwardingLease;
 import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.repository.RepeatedSave;
 import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
@@ -232,14 +233,10 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		boolean isRequested = this.poller.job().end();
 		this.ended.complete(null);
 		if (isRequested) {
-			this.poller.requestRun();
+			this.poller.operator().request();
 		}
-		if (this.outcome == HistoryEntry.Outcome.CUT_SHORT) {
-			this.poller.refused();
-		}
-		else {
-			this.poller.plan();
-		}
+		this.poller
+			.on((this.outcome == HistoryEntry.Outcome.CUT_SHORT) ? PollEvent.RUN_CUT_SHORT : PollEvent.RUN_ENDED);
 	}
 
 }

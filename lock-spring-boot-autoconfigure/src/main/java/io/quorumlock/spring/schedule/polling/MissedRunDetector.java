@@ -1,0 +1,59 @@
+package io.quorumlock.spring.schedule.polling;
+
+import java.time.Duration;
+import java.time.Instant;
+
+import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.spring.schedule.scheduler.TaskHandle;
+import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.timing.JobTiming;
+import io.quorumlock.spring.schedule.timing.Schedule;
+
+/**
+ * Judges from what a poll has read whether this instance should call a job, and reports
+ * its finding as a {@link PollEvent}. No method blocks.
+ */
+record MissedRunDetector(JobState job, JobHost host, JobStateReader stateReader) {
+
+	/**
+	 * Returns whether the job's runs cannot be queried, because the application has its
+	 * own lock manager or because the job's lock is not known yet.
+	 */
+	boolean isBlind() {
+		return !this.host.store().canBeQueried() || !this.job.type().isLockKnown();
+	}
+
+	PollEvent finding(PollState state, RoundParticipation rounds, boolean isLockFree) {
+		if (needsCall(state, rounds)) {
+			return isLockFree ? PollEvent.FOUND_DUE : PollEvent.FOUND_DUE_BUT_LOCKED;
+		}
+		JobTiming timing = this.job.timing(this.job.view());
+		Instant next = timing.next();
+		if (next != null && next.isBefore(timing.now().plus(Schedule.TOLERANCE))) {
+			return PollEvent.FOUND_NEARLY_DUE;
+		}
+		return isBlind() ? PollEvent.FOUND_NOTHING : PollEvent.FOUND_NOT_DUE;
+	}
+
+	/** Whether this instance should call the method, provided that its lock is free. */
+	boolean needsCall(PollState state, RoundParticipation rounds) {
+		TaskHandle handle = this.job.origin().handle();
+		Instant now = this.job.now();
+		if (handle == null || handle.timing().notBefore().isAfter(now) || this.host.isStopped() || this.job.isBusy()
+				|| this.job.pauses().current() != null || !this.job.type().mayRunHere()
+				|| this.stateReader.isRunningElsewhere()) {
+			return false;
+		}
+		JobView view = this.job.view();
+		if (!state.allowsExtraCall(view.history())) {
+			return false;
+		}
+		if (state.isUrgent() && isBlind() && this.job.definition().onMissed() == OnMissed.RUN) {
+			return true;
+		}
+		Instant at = this.job.timing(this.job.type().runKind().withoutHolder(view)).callAt(state.isUrgent());
+		Instant ready = handle.timing().notBefore().plus(state.isUrgent() ? Duration.ZERO : Schedule.TOLERANCE);
+		return (at != null && !at.isAfter(now) && !ready.isAfter(now)) || rounds.isToBeJoined(view);
+	}
+
+}
