@@ -8,6 +8,7 @@ import io.quorumlock.spring.schedule.scheduler.TaskTiming;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ public final class CallFilter {
 
 	private final JobState job;
 
+	private final JobHost host;
+
 	private final JobStateReader stateReader;
 
 	private volatile boolean queriesFirst;
@@ -34,9 +37,10 @@ public final class CallFilter {
 	/** How late the previous tick was, if it was dropped from a backlog. */
 	private volatile @Nullable Duration droppedLateness;
 
-	CallFilter(JobPoller poller, JobState job, JobStateReader stateReader) {
+	CallFilter(JobPoller poller, JobState job, JobHost host, JobStateReader stateReader) {
 		this.poller = poller;
 		this.job = job;
+		this.host = host;
 		this.stateReader = stateReader;
 	}
 
@@ -46,7 +50,9 @@ public final class CallFilter {
 	 * @param scheduled the job with the schedules that apply to the call
 	 */
 	public boolean skips(JobDefinition scheduled, CallReason reason) {
-		if (reason == CallReason.OPERATOR || !this.job.type().isLockWorthSparing()) {
+		// Round trips can only be saved if each call asks the store for the same lock
+		boolean hasFixedLock = this.job.declaredLock() instanceof JobLock.Plain plain && !plain.hasKeyExpression();
+		if (reason == CallReason.OPERATOR || !hasFixedLock || !this.host.store().canBeQueried()) {
 			return false;
 		}
 		boolean isQuerying = this.queriesFirst && reason == CallReason.TICK && !isDone(scheduled, reason);

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 
@@ -52,34 +52,37 @@ final class JobCopier {
 			});
 		}
 		return !this.job.isUncopied() ? CompletableFuture.completedFuture(null)
-				: this.job.type()
-					.copyRuns(this)
-					.exceptionally((failure) -> false)
+				: copyRuns().exceptionally((failure) -> false)
 					.thenAccept((isCopied) -> this.job.setUncopied(!isCopied));
 	}
 
-	/** Copies the last round and the history of a job with items. */
-	CompletableFuture<Boolean> copyUnderControlLocks() {
-		return this.job.repository().underControlLocks(this::copy);
-	}
-
 	/**
-	 * Copies the last run and the history under the lease that a run needs too.
+	 * Copies the last run and the history, under the locks that a run needs too.
 	 * @return completes with {@code false} if that is not possible now
 	 */
-	CompletableFuture<Boolean> copyBetweenRuns(Supplier<CompletableFuture<Optional<Lease>>> acquisition) {
+	private CompletableFuture<Boolean> copyRuns() {
+		if (this.job.declaredLock().hasRounds()) {
+			return this.job.repository().underControlLocks(this::copy);
+		}
+		LockName lock = this.job.lock();
+		if (lock == null || isNearARun()) {
+			return CompletableFuture.completedFuture(false);
+		}
+		String role = this.job.declaredLock().role();
+		CompletableFuture<Optional<Lease>> acquisition = (role != null)
+				? CompletableFuture.completedFuture(this.host.leadership(role).enter())
+				: this.host.store().tryLock(lock, Duration.ZERO);
+		return acquisition.thenCompose((found) -> found
+			.map((lease) -> copy(this.job.repository().under(lease)).whenComplete((done, failure) -> lease.release()))
+			.orElseGet(() -> CompletableFuture.completedFuture(false)));
+	}
+
+	private boolean isNearARun() {
 		JobTiming timing = this.job.timing(this.job.view());
 		Instant next = timing.next();
 		boolean isNear = next != null && next.isBefore(timing.now().plus(DISTANCE))
 				&& this.job.pauses().current() == null;
-		if (isNear || this.job.isBusy()) {
-			return CompletableFuture.completedFuture(false);
-		}
-		return acquisition.get()
-			.thenCompose((found) -> found
-				.map((lease) -> copy(this.job.repository().under(lease))
-					.whenComplete((done, failure) -> lease.release()))
-				.orElseGet(() -> CompletableFuture.completedFuture(false)));
+		return isNear || this.job.isBusy();
 	}
 
 	private CompletableFuture<Boolean> copy(RunRepository repository) {

@@ -8,6 +8,7 @@ import io.quorumlock.spring.schedule.repository.ScheduleRegister;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.schedule.timing.JobLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,9 +74,9 @@ public sealed interface JobOrigin permits ScheduledMethod, TaskFromCode {
 	@Nullable Instant inForceSince(SavedRun.@Nullable Last last);
 
 	/**
-	 * Warns at startup if Spring does not call the job in the way that its type needs.
+	 * Warns at startup if Spring does not call the job in the way that its lock needs.
 	 */
-	default void warnIfUnscheduled(JobType type) {
+	default void warnIfUnscheduled(JobLock lock) {
 	}
 
 }

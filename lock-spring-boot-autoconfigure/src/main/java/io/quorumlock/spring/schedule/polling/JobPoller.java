@@ -74,7 +74,7 @@ public final class JobPoller {
 		this.stateReader = new JobStateReader(job, host);
 		this.copier = new JobCopier(job, host);
 		this.operator = new OperatorRuns(job, host, () -> on(PollEvent.OPERATOR_CALL_ENDED));
-		this.filter = new CallFilter(this, job, this.stateReader);
+		this.filter = new CallFilter(this, job, host, this.stateReader);
 		this.detector = new MissedRunDetector(job, host, this.stateReader);
 		this.schedule = new PollSchedule(job, host, this::hasItems);
 		this.timer = new PollTimer(host, this.schedule, this::poll);
@@ -98,6 +98,10 @@ public final class JobPoller {
 
 	boolean hasBegun() {
 		return this.timer.isStarted();
+	}
+
+	boolean mayRunHere() {
+		return this.detector.mayRunHere();
 	}
 
 	boolean hasItems() {
@@ -194,8 +198,8 @@ public final class JobPoller {
 		return CompletableFuture.completedFuture(null)
 			.thenCompose((begun) -> refresh())
 			.thenCompose((done) -> this.copier.copyIfNeeded())
-			.thenCompose((done) -> this.detector.needsCall(this.state, this.rounds) ? awaitLock()
-					: CompletableFuture.completedFuture(false))
+			.thenCompose((done) -> this.detector.needsCall(this.state, this.rounds)
+					? this.detector.awaitLock(this::refresh) : CompletableFuture.completedFuture(false))
 			.thenAcceptAsync((isLockFree) -> {
 				this.rounds.proceed();
 				on(this.detector.finding(this.state, this.rounds, isLockFree));
@@ -227,11 +231,6 @@ public final class JobPoller {
 
 	private CompletableFuture<?> refresh() {
 		return CompletableFuture.allOf(this.stateReader.refresh(), this.job.origin().reassert());
-	}
-
-	private CompletableFuture<Boolean> awaitLock() {
-		return this.detector.isBlind() ? CompletableFuture.completedFuture(true)
-				: this.job.type().awaitLock(this.stateReader, this::refresh);
 	}
 
 }

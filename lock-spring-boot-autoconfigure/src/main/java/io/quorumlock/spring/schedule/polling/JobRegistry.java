@@ -147,7 +147,7 @@ public final class JobRegistry {
 	private JobPoller put(JobState job) {
 		JobPoller poller = new JobPoller(job, this.host);
 		close(this.jobs.put(job.definition().method(), poller));
-		if (job.lockName() != null || job.definition().explicitName() != null) {
+		if (job.declaredLock().name() != null || job.definition().explicitName() != null) {
 			identify();
 		}
 		announce(job);
@@ -166,11 +166,11 @@ public final class JobRegistry {
 	private void identify() {
 		Map<String, Long> uses = all().stream()
 			.map(JobPoller::job)
-			.flatMap((job) -> Stream.of(job.lockName(), job.definition().explicitName()).distinct())
+			.flatMap((job) -> Stream.of(job.declaredLock().name(), job.definition().explicitName()).distinct())
 			.filter(Objects::nonNull)
 			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
 		for (JobPoller poller : all()) {
-			String name = poller.job().lockName();
+			String name = poller.job().declaredLock().name();
 			poller.job().repository().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
 		}
 	}

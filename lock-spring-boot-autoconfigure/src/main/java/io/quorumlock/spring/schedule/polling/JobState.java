@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 
 import io.quorumlock.FencingToken;
+import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.repository.JobPauses;
 import io.quorumlock.spring.schedule.repository.JobRepository;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
@@ -16,6 +17,7 @@ import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.JobTiming;
+import io.quorumlock.spring.schedule.timing.RunKind;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
@@ -49,15 +51,15 @@ public final class JobState {
 
 	private final String name;
 
-	private final @Nullable String lockName;
-
-	private final JobType type;
+	private final JobLock declaredLock;
 
 	private final JobOrigin origin;
 
 	private final TimeSource time;
 
 	private final JobRepository repository;
+
+	private volatile @Nullable LockName lock;
 
 	private volatile @Nullable RoundProgress progress;
 
@@ -94,8 +96,8 @@ public final class JobState {
 
 	JobState(JobDefinition job, JobLock lock, JobHost host, Function<JobRepository, JobOrigin> origin) {
 		this.name = job.name();
-		this.lockName = lock.name();
-		this.type = JobType.of(lock, host);
+		this.declaredLock = lock;
+		this.lock = lock.lock();
 		this.time = host.time();
 		this.repository = new JobRepository(job, lock, host::store, this.time);
 		this.origin = origin.apply(this.repository);
@@ -118,13 +120,25 @@ public final class JobState {
 		return this.name;
 	}
 
-	/** Returns the name of the lock or role if it can become the job's id. */
-	@Nullable String lockName() {
-		return this.lockName;
+	public JobLock declaredLock() {
+		return this.declaredLock;
 	}
 
-	public JobType type() {
-		return this.type;
+	/**
+	 * Returns the lock with which the runs are saved. It is {@code null} for a job with
+	 * items, and until the first call if the lock has a key from an expression.
+	 */
+	@Nullable LockName lock() {
+		return this.lock;
+	}
+
+	/** Notes the lock that a call is about to take. */
+	public void runsUnder(LockName name) {
+		this.lock = name;
+	}
+
+	RunKind runKind() {
+		return this.declaredLock.hasRounds() ? RunKind.ROUND : RunKind.SINGLE;
 	}
 
 	public JobOrigin origin() {
@@ -295,7 +309,7 @@ public final class JobState {
 	/** Returns the timing for the schedules of one call. */
 	public JobTiming timing(JobDefinition scheduled, JobView seen) {
 		Instant since = this.origin.inForceSince(seen.last());
-		return new JobTiming(scheduled, this.type.runKind(), seen, since, now());
+		return new JobTiming(scheduled, runKind(), seen, since, now());
 	}
 
 	private record HeldView(JobView view, FencingToken token, long seenAt) {

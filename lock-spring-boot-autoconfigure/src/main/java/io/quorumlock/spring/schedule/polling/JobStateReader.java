@@ -36,22 +36,23 @@ final class JobStateReader {
 	CompletableFuture<?> refresh() {
 		return this.host.store().together(() -> {
 			long version = this.job.version();
-			return CompletableFuture.allOf(this.job.pauses().refresh(), this.job.type().observe(this, version));
+			return CompletableFuture.allOf(this.job.pauses().refresh(), readRuns(version));
 		});
 	}
 
 	/**
-	 * Reads the runs that are saved with a lock.
+	 * Reads the runs or the rounds, unless it is not known yet where they are saved.
 	 * @param version the version of the job's state when the refresh began
 	 */
-	CompletableFuture<?> readRuns(LockName lock, long version) {
-		return view(lock).thenAccept((view) -> this.job.sawAsObserver(view, version));
-	}
-
-	CompletableFuture<?> readRounds(long version) {
-		return this.job.repository()
-			.queryRounds()
-			.thenAccept((seen) -> this.job.sawAsObserver(conclude(seen), version));
+	private CompletableFuture<?> readRuns(long version) {
+		if (this.job.declaredLock().hasRounds()) {
+			return CompletableFuture.allOf(this.job.repository()
+				.queryRounds()
+				.thenAccept((seen) -> this.job.sawAsObserver(conclude(seen), version)), readProgress());
+		}
+		LockName lock = this.job.lock();
+		return (lock == null) ? CompletableFuture.completedFuture(null)
+				: view(lock).thenAccept((view) -> this.job.sawAsObserver(view, version));
 	}
 
 	/**
@@ -137,7 +138,7 @@ final class JobStateReader {
 		return holder == null || !run.isOf(holder.instanceId());
 	}
 
-	CompletableFuture<?> readProgress() {
+	private CompletableFuture<?> readProgress() {
 		if (!this.host.store().canBeQueried()) {
 			return CompletableFuture.completedFuture(null);
 		}

@@ -45,7 +45,7 @@ public final class JobWaits {
 			waits.add(startup.waitOf("The catch-up of missed runs"));
 		}
 		scheduled.stream()
-			.filter((poller) -> poller.hasBegun() && poller.job().type().mayRunHere())
+			.filter((poller) -> poller.hasBegun() && poller.mayRunHere())
 			.flatMap((poller) -> Stream.ofNullable(ofOverdue(poller)))
 			.forEach(waits::add);
 		return waits;
@@ -73,7 +73,7 @@ public final class JobWaits {
 					+ "Spring ignores that size, so define a ThreadPoolTaskScheduler bean with more threads");
 		}
 		// A busy job holds the lock itself, until the store has confirmed its run
-		if (job.isBusy() || job.type().role() != null || job.definition().onMissed() != OnMissed.RUN) {
+		if (job.isBusy() || job.declaredLock().role() != null || job.definition().onMissed() != OnMissed.RUN) {
 			return null;
 		}
 		// Nobody has to act if the holder has died, because its lease expires

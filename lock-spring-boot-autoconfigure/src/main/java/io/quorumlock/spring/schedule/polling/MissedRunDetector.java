@@ -2,10 +2,14 @@ package io.quorumlock.spring.schedule.polling;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.JobView;
+import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.Schedule;
 
@@ -15,12 +19,38 @@ import io.quorumlock.spring.schedule.timing.Schedule;
  */
 record MissedRunDetector(JobState job, JobHost host, JobStateReader stateReader) {
 
+	/** How long a poll waits for a lock that is taken. */
+	private static final Duration LOCK_WAIT = Duration.ofSeconds(2);
+
+	/** Returns whether the job needs no role, or this instance leads its role. */
+	boolean mayRunHere() {
+		String role = this.job.declaredLock().role();
+		return role == null || this.host.leadership(role).isLeader();
+	}
+
 	/**
 	 * Returns whether the job's runs cannot be queried, because the application has its
 	 * own lock manager or because the job's lock is not known yet.
 	 */
 	boolean isBlind() {
-		return !this.host.store().canBeQueried() || !this.job.type().isLockKnown();
+		return !this.host.store().canBeQueried() || (this.job.lock() == null && !this.job.declaredLock().hasRounds());
+	}
+
+	/**
+	 * Completes with whether a call would find the job's lock free. If the lock is taken,
+	 * this method queues for it and releases it at once. A query alone would never find a
+	 * lock free that is in constant use, or that an instance retains.
+	 * @param afterWaiting runs if another holder has had the lock in the meantime
+	 */
+	CompletableFuture<Boolean> awaitLock(Supplier<CompletableFuture<?>> afterWaiting) {
+		if (isBlind() || !(this.job.declaredLock() instanceof JobLock.Plain) || this.stateReader.isLockFree()) {
+			return CompletableFuture.completedFuture(true);
+		}
+		return this.host.store()
+			.tryLock(Objects.requireNonNull(this.job.lock()), LOCK_WAIT)
+			.thenCompose((found) -> found
+				.map((lease) -> lease.release().thenCompose((done) -> afterWaiting.get()).thenApply((done) -> true))
+				.orElseGet(() -> CompletableFuture.completedFuture(false)));
 	}
 
 	PollEvent finding(PollState state, RoundParticipation rounds, boolean isLockFree) {
@@ -40,8 +70,7 @@ record MissedRunDetector(JobState job, JobHost host, JobStateReader stateReader)
 		TaskHandle handle = this.job.origin().handle();
 		Instant now = this.job.now();
 		if (handle == null || handle.timing().notBefore().isAfter(now) || this.host.isStopped() || this.job.isBusy()
-				|| this.job.pauses().current() != null || !this.job.type().mayRunHere()
-				|| this.stateReader.isRunningElsewhere()) {
+				|| this.job.pauses().current() != null || !mayRunHere() || this.stateReader.isRunningElsewhere()) {
 			return false;
 		}
 		JobView view = this.job.view();
@@ -51,7 +80,7 @@ record MissedRunDetector(JobState job, JobHost host, JobStateReader stateReader)
 		if (state.isUrgent() && isBlind() && this.job.definition().onMissed() == OnMissed.RUN) {
 			return true;
 		}
-		Instant at = this.job.timing(this.job.type().runKind().withoutHolder(view)).callAt(state.isUrgent());
+		Instant at = this.job.timing(this.job.runKind().withoutHolder(view)).callAt(state.isUrgent());
 		Instant ready = handle.timing().notBefore().plus(state.isUrgent() ? Duration.ZERO : Schedule.TOLERANCE);
 		return (at != null && !at.isAfter(now) && !ready.isAfter(now)) || rounds.isToBeJoined(view);
 	}

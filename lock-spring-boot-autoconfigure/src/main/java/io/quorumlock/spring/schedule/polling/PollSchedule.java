@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class PollSchedule {
 
 	/** The polling interval while nothing is expected to happen. */
-	static final Duration IDLE = Duration.ofSeconds(15);
+	private static final Duration IDLE = Duration.ofSeconds(15);
 
 	/**
 	 * The polling interval for a job that runs elsewhere, for a job that is due but
@@ -33,6 +33,12 @@ final class PollSchedule {
 	 * store.
 	 */
 	static final Duration WAITING = Duration.ofSeconds(1);
+
+	/**
+	 * For how long a due job is left to the instance that ran it last. Without that, all
+	 * instances would race for each run of a rate or a delay.
+	 */
+	private static final Duration HEAD_START = Duration.ofMillis(500);
 
 	private final JobState job;
 
@@ -88,8 +94,11 @@ final class PollSchedule {
 	}
 
 	private Duration interval() {
-		return (this.job.pauses().current() != null || this.hasItems.getAsBoolean()) ? WAITING
-				: this.job.type().idleInterval();
+		return (this.job.pauses().current() != null || this.hasItems.getAsBoolean()) ? WAITING : idleInterval();
+	}
+
+	private Duration idleInterval() {
+		return this.job.declaredLock().hasRounds() ? ATTENTIVE : IDLE;
 	}
 
 	/** Returns the time until this instance has to check that the job has run. */
@@ -116,7 +125,8 @@ final class PollSchedule {
 				|| last.run().instance().equals(this.host.store().instance())) {
 			return at;
 		}
-		return Collections.max(List.of(at, next.plus(this.job.type().headStart())));
+		return Collections
+			.max(List.of(at, next.plus(this.job.declaredLock().hasRounds() ? Duration.ZERO : HEAD_START)));
 	}
 
 }

@@ -139,11 +139,11 @@ final class ScheduledMethod implements JobOrigin {
 	 * its methods only once it has been created.
 	 */
 	@Override
-	public void warnIfUnscheduled(JobType type) {
+	public void warnIfUnscheduled(JobLock lock) {
 		if (this.host.decorator().beansWithTasks().noneMatch(this.method.bean()::equals)) {
 			return;
 		}
-		if (type.isAnnotated() && !this.host.decorator().isScheduledThroughProxy(this.method.bean())) {
+		if (!lock.hasRounds() && !this.host.decorator().isScheduledThroughProxy(this.method.bean())) {
 			logger.atWarn()
 				.addKeyValue("job", definition().name())
 				.log("Spring calls {} without its proxy, so it runs on every instance WITHOUT its lock. This happens "

@@ -36,11 +36,11 @@ record StatusReport(JobState job, JobHost host) {
 			// No instance has reported on the latest round yet
 			progress = null;
 		}
-		return new JobStatus(this.job.name(), this.job.repository().id(), this.job.type().role(),
+		return new JobStatus(this.job.name(), this.job.repository().id(), this.job.declaredLock().role(),
 				this.job.definition().describe(), this.job.definition().zone(), state(view, pause, overdue), overdue,
 				(last != null) ? last.run().succeeded(view.succeededAt()) : null, next,
 				sinceSuccess(view, timing.now()), pause, (progress != null) ? progress.summary(timing.now()) : null,
-				this.job.type().runKind().shown(view, timing.now()));
+				this.job.runKind().shown(view, timing.now()));
 	}
 
 	private JobStatus.State state(JobView view, @Nullable JobPause pause, @Nullable Duration overdue) {
@@ -50,7 +50,7 @@ record StatusReport(JobState job, JobHost host) {
 		if (overdue != null) {
 			return JobStatus.State.OVERDUE;
 		}
-		HistoryEntry latest = this.job.type().runKind().latest(view);
+		HistoryEntry latest = this.job.runKind().latest(view);
 		if (view.history().isRunning() || (latest != null && latest.outcome() == HistoryEntry.Outcome.RUNNING)) {
 			return JobStatus.State.RUNNING;
 		}

@@ -99,7 +99,7 @@ public final class JobCoordinator
 			if (poller.job().definition().isEnabled()) {
 				poller.begin();
 				if (isScheduling) {
-					poller.job().origin().warnIfUnscheduled(poller.job().type());
+					poller.job().origin().warnIfUnscheduled(poller.job().declaredLock());
 				}
 			}
 			else if (isScheduling) {
@@ -112,7 +112,7 @@ public final class JobCoordinator
 		TaskOwner owner = call.handle().owner();
 		JobPoller poller = (owner != null && call.reason() == CallReason.TICK && !call.isOneTime())
 				? this.registry.declared(owner) : null;
-		if (poller != null && poller.job().type().isAnnotated()) {
+		if (poller != null && !poller.job().declaredLock().hasRounds()) {
 			poller.on(PollEvent.TICK_BEGAN);
 			call.onEnd((failure) -> {
 				if (failure != null) {
@@ -157,7 +157,7 @@ public final class JobCoordinator
 	 */
 	public void granted(String role) {
 		for (JobPoller poller : this.registry.enabled()) {
-			if (role.equals(poller.job().type().role())) {
+			if (role.equals(poller.job().declaredLock().role())) {
 				poller.begin();
 				poller.on(PollEvent.ROLE_GRANTED);
 			}

@@ -160,7 +160,7 @@ public final class RunDecision {
 		List<Schedule> schedules = timing.job().schedules();
 		boolean isPoll = schedules.stream().anyMatch((schedule) -> schedule.isPoll(run.dueAt()));
 		// Spring calls a method with a rate or a delay after each start in any case
-		boolean canSkip = this.job.type().isAnnotated() && schedules.stream().noneMatch(Schedule::isRelative);
+		boolean canSkip = !this.job.declaredLock().hasRounds() && schedules.stream().noneMatch(Schedule::isRelative);
 		logger.atLevel(isPoll ? Level.DEBUG : Level.INFO)
 			.addKeyValue("job", this.job.name())
 			.log("Scheduled method {} was due at {} and no instance ran it, so it runs now{}{}", this.job.name(),

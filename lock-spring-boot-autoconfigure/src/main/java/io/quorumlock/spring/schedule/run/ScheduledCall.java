@@ -12,6 +12,7 @@ import io.quorumlock.spring.schedule.polling.CallFilter;
 import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.polling.SkipLog;
 import io.quorumlock.spring.schedule.repository.RunRepository;
@@ -133,7 +134,7 @@ public final class ScheduledCall {
 		if (failed != null) {
 			failed.awaitEnd();
 		}
-		this.job.type().runsUnder(lock);
+		this.job.runsUnder(lock);
 		this.poller.begin();
 		RunResult begun = this.poller.operator().begin(this.reason);
 		if (begun == null) {
@@ -250,7 +251,7 @@ public final class ScheduledCall {
 	private void report(@Nullable Throwable thrown) {
 		RunResult outcome = this.result;
 		ScheduledLease last = this.lease;
-		String role = this.job.type().role();
+		String role = this.job.declaredLock().role();
 		if (outcome == null) {
 			return;
 		}
@@ -272,8 +273,10 @@ public final class ScheduledCall {
 				this.poller.filter().lockWasNeedless();
 				acquired.close();
 			}
-			else {
-				this.job.type().endedWithoutLease(this.poller);
+			else if (this.job.declaredLock().role() != null) {
+				// This instance is a follower. It need not try again before it is granted
+				// the role
+				this.poller.on(PollEvent.CALL_DECIDED);
 			}
 		}
 		finally {

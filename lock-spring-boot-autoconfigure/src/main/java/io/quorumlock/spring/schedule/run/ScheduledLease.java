@@ -131,7 +131,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		RepeatedSave save = saveEnd();
 		// A leader keeps its role after the run, so no other instance can repeat the run,
 		// and the caller need not wait for the store
-		boolean isOfLeader = this.poller.job().type().keepsLockAfterRun();
+		boolean isOfLeader = this.poller.job().declaredLock().role() != null;
 		if (isOfLeader) {
 			end();
 		}

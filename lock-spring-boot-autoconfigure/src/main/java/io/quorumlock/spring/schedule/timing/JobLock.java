@@ -4,7 +4,10 @@ import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
 import org.jspecify.annotations.Nullable;
 
-/** What a job's annotations say about its lock, before its first call. */
+/**
+ * What keeps a job from running twice, as its annotations declare it: a lock, a role, or
+ * a lock for each item.
+ */
 public sealed interface JobLock {
 
 	/**
@@ -18,6 +21,21 @@ public sealed interface JobLock {
 	 * method is called.
 	 */
 	@Nullable LockName lock();
+
+	/**
+	 * Returns the role whose leader runs the job, or {@code null} if any instance does.
+	 */
+	default @Nullable String role() {
+		return null;
+	}
+
+	/**
+	 * Returns whether the job runs in rounds of items. Its method then has no locking
+	 * annotation, and its runs are saved with its control locks.
+	 */
+	default boolean hasRounds() {
+		return this instanceof PerItem;
+	}
 
 	/** Returns whether each call adds a key to the lock. */
 	default boolean hasKeyExpression() {
@@ -49,6 +67,11 @@ public sealed interface JobLock {
 		@Override
 		public LockName lock() {
 			return LockName.ofRole(this.name);
+		}
+
+		@Override
+		public String role() {
+			return this.name;
 		}
 
 	}
