@@ -1,9 +1,11 @@
 package io.quorumlock.spring.autoconfigure;
 
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
+import io.quorumlock.LockName;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
@@ -12,23 +14,25 @@ import io.quorumlock.spring.lock.advice.LockTimes;
 import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.schedule.item.CoordinatedJobs;
 import io.quorumlock.spring.schedule.item.ItemJobs;
+import io.quorumlock.spring.schedule.item.ItemQueue;
 import io.quorumlock.spring.schedule.item.ItemShutdown;
-import io.quorumlock.spring.schedule.polling.JobHost;
-import io.quorumlock.spring.schedule.polling.JobWaits;
+import io.quorumlock.spring.schedule.polling.ApplicationState;
+import io.quorumlock.spring.schedule.polling.JobFactory;
+import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.time.TimeSource;
-import io.quorumlock.spring.waits.LongWaits;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.EmbeddedValueResolver;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -43,58 +47,75 @@ import org.springframework.util.function.SingletonSupplier;
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 class JobConfiguration {
 
+	private final ConfigurableApplicationContext context;
+
+	private final TimeSource time;
+
+	private final Supplier<JobStore> store;
+
+	private final Function<LockName, LeaseRequest> requests;
+
+	private final JobCoordinator coordinator;
+
+	private final ItemJobs items;
+
+	/**
+	 * Creates the plain objects that the beans share. A parameter that is named like its
+	 * bean saves Spring a search by type.
+	 */
+	JobConfiguration(ConfigurableApplicationContext context, TimeSource lockTimeSource, TaskOwners lockTaskOwners,
+			ObjectProvider<QuorumLockManager> manager, ObjectProvider<LeaderElection> election,
+			ObjectProvider<LockSettings> settings, ObjectProvider<DeclaredNames> names) {
+		this.context = context;
+		this.time = lockTimeSource;
+		this.store = SingletonSupplier.of(() -> storeOf(manager.getIfUnique(), context));
+		this.requests = itemRequests(SingletonSupplier.of(settings::getObject), SingletonSupplier.of(names::getObject));
+		ConfigurableListableBeanFactory beans = context.getBeanFactory();
+		Supplier<LeaderElection> roles = SingletonSupplier.of(election::getObject);
+		ApplicationState application = new ApplicationState(context::isClosed);
+		TaskSchedulerDecorator decorator = new TaskSchedulerDecorator(beans, lockTaskOwners);
+		JobRegistry registry = new JobRegistry(new JobFactory(beans, decorator, this.store, this.time, application,
+				(role) -> roles.get().leadership(role)), beans, decorator);
+		JobDefinitionReader reader = schedules(beans);
+		this.coordinator = new JobCoordinator(registry, reader, decorator, beans, this.store, this.time, application);
+		this.items = new ItemJobs(registry, reader, decorator, beans, this.store, (job) -> new ItemQueue(job,
+				this.store, this.time, application, () -> beans.getBean(LockManager.class), this.requests));
+	}
+
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static TaskOwners lockTaskOwners(ConfigurableListableBeanFactory beanFactory) {
 		return new TaskOwners(beanFactory);
 	}
 
-	@Bean
-	TaskSchedulerDecorator lockTaskSchedulerDecorator(ConfigurableListableBeanFactory beanFactory, TaskOwners owners) {
-		return new TaskSchedulerDecorator(beanFactory, owners);
+	@Bean(JobCoordinator.BEAN_NAME)
+	JobCoordinator lockScheduledRuns() {
+		ItemShutdown shutdown = new ItemShutdown(this.items, this.context);
+		this.context.addApplicationListener(shutdown);
+		this.coordinator.onStartup(this.items::findJobs);
+		this.coordinator.delayStopUntil(shutdown::handedOver);
+		return this.coordinator;
 	}
 
-	@Bean
-	JobCoordinator lockScheduledRuns(ObjectProvider<QuorumLockManager> manager, ObjectProvider<LeaderElection> election,
-			TaskSchedulerDecorator decorator, TimeSource time, ConfigurableApplicationContext context) {
-		Supplier<JobStore> store = () -> Optional.ofNullable(manager.getIfUnique())
-			.filter((found) -> !context.containsBean(ReplacedLockManager.WITHOUT_STORE))
-			.map((found) -> JobStore.of(found.engine()))
-			.orElseGet(JobStore::none);
-		Supplier<LeaderElection> roles = SingletonSupplier.of(election::getObject);
-		JobHost host = new JobHost(context.getBeanFactory(), store, time, decorator, context::isClosed,
-				(role) -> roles.get().leadership(role));
-		return new JobCoordinator(host, schedules(context.getBeanFactory()));
+	@Bean(JobCoordinator.JOBS_BEAN_NAME)
+	CoordinatedJobs lockJobs(ObjectProvider<LeaseNodes> nodes) {
+		return new CoordinatedJobs(this.coordinator.registry(), this.items, this.requests, this.store, this.time,
+				this.context, () -> nodes.stream().flatMap((each) -> each.pauseWarnings().stream()).toList());
 	}
 
-	@Bean
-	ItemJobs lockItemJobs(JobCoordinator coordinator, ObjectProvider<LockSettings> settings,
-			ObjectProvider<DeclaredNames> names, ConfigurableListableBeanFactory beanFactory) {
-		Supplier<LockSettings> configured = SingletonSupplier.of(settings::getObject);
-		Supplier<DeclaredNames> declared = SingletonSupplier.of(names::getObject);
-		return new ItemJobs(coordinator, beanFactory, schedules(beanFactory), (item) -> {
-			LockTimes times = configured.get().times(declared.get().keyOf(item.name()));
+	private static JobStore storeOf(@Nullable QuorumLockManager manager, BeanFactory beans) {
+		return (manager == null || beans.containsBean(ReplacedLockManager.WITHOUT_STORE)) ? JobStore.none()
+				: JobStore.of(manager.engine());
+	}
+
+	private static Function<LockName, LeaseRequest> itemRequests(Supplier<LockSettings> settings,
+			Supplier<DeclaredNames> names) {
+		return (item) -> {
+			LockTimes times = settings.get().times(names.get().keyOf(item.name()));
 			// An item needs no minimum hold time, because its saved run already keeps it
 			// from being repeated.
 			return new LeaseRequest(item, times.leaseTime(), times.waitTime(), times.maxHold(), null, null);
-		});
-	}
-
-	@Bean(LongWaits.OF_JOBS)
-	LongWaits lockJobWaits(JobCoordinator coordinator, TimeSource time) {
-		return new LongWaits(time, new JobWaits(coordinator.host(), coordinator.registry())::find);
-	}
-
-	@Bean
-	ItemShutdown lockItemShutdown(ItemJobs items, ApplicationContext context) {
-		return new ItemShutdown(items, context);
-	}
-
-	@Bean
-	CoordinatedJobs lockJobs(JobCoordinator coordinator, ItemJobs items, ObjectProvider<LeaseNodes> nodes,
-			ApplicationContext context) {
-		return new CoordinatedJobs(coordinator, items, context,
-				() -> nodes.stream().flatMap((each) -> each.pauseWarnings().stream()).toList());
+		};
 	}
 
 	static JobDefinitionReader schedules(ConfigurableBeanFactory beanFactory) {

@@ -25,9 +25,6 @@ public final class LongWaits implements SmartLifecycle {
 	/** The name of the bean for the waits of roles. */
 	public static final String OF_ROLES = "lockRoleWaits";
 
-	/** The name of the bean for the waits of jobs. */
-	public static final String OF_JOBS = "lockJobWaits";
-
 	private static final Logger logger = LoggerFactory.getLogger(LongWaits.class);
 
 	private static final Duration INTERVAL = Duration.ofSeconds(5);
@@ -68,7 +65,8 @@ public final class LongWaits implements SmartLifecycle {
 		return beans.containsBean(name) ? beans.getBean(name, LongWaits.class).describe() : List.of();
 	}
 
-	private List<String> describe() {
+	/** Describes the long waits that still last. */
+	public List<String> describe() {
 		StartupBlocker started = this.startup;
 		Map<String, Integer> found = this.checks;
 		return (started == null || found.isEmpty()) ? List.of()

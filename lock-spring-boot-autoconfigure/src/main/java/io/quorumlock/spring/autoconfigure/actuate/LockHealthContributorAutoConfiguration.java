@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.actuate;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -10,7 +11,7 @@ import io.quorumlock.spring.actuate.health.HealthReport;
 import io.quorumlock.spring.actuate.health.LockHealthIndicator;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
-import io.quorumlock.spring.waits.LongWaits;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -41,7 +42,9 @@ public final class LockHealthContributorAutoConfiguration {
 			LockHealthIndicator indicator = new LockHealthIndicator(manager,
 					nodes(beans).map(ConnectedNodes::failover).orElse(null),
 					() -> nodes(beans).map(ConnectedNodes::conflict).orElse(null));
-			return () -> indicator.call().withWaits(LongWaits.describe(beans, LongWaits.OF_JOBS));
+			return () -> indicator.call()
+				.withWaits((beans.getSingleton(JobCoordinator.BEAN_NAME) instanceof JobCoordinator jobs)
+						? jobs.describeLongWaits() : List.of());
 		});
 	}
 

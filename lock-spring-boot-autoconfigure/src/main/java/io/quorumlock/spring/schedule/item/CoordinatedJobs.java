@@ -10,8 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.LockInterruptedException;
@@ -21,13 +23,15 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.lock.key.KeyText;
 import io.quorumlock.spring.schedule.polling.JobPoller;
+import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.polling.PollEvent;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.run.JobCommand;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.stored.JobPause;
 import io.quorumlock.spring.schedule.stored.ShortDigest;
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,9 +50,15 @@ public final class CoordinatedJobs implements Jobs {
 
 	private static final int SITE_LENGTH = 6;
 
-	private final JobCoordinator coordinator;
+	private final JobRegistry registry;
 
 	private final ItemJobs items;
+
+	private final Function<LockName, LeaseRequest> requests;
+
+	private final Supplier<JobStore> store;
+
+	private final Ticker time;
 
 	private final ApplicationContext context;
 
@@ -56,10 +66,13 @@ public final class CoordinatedJobs implements Jobs {
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 
-	public CoordinatedJobs(JobCoordinator coordinator, ItemJobs items, ApplicationContext context,
-			Supplier<List<String>> pauseWarnings) {
-		this.coordinator = coordinator;
+	public CoordinatedJobs(JobRegistry registry, ItemJobs items, Function<LockName, LeaseRequest> requests,
+			Supplier<JobStore> store, Ticker time, ApplicationContext context, Supplier<List<String>> pauseWarnings) {
+		this.registry = registry;
 		this.items = items;
+		this.requests = requests;
+		this.store = store;
+		this.time = time;
 		this.context = context;
 		this.pauseWarnings = pauseWarnings;
 	}
@@ -70,7 +83,7 @@ public final class CoordinatedJobs implements Jobs {
 		LockName.requireLegal("lock name", name);
 		// Building the request validates the properties for this lock name, so that an
 		// invalid property fails the method once instead of failing every item
-		this.items.request(LockName.of(name));
+		this.requests.apply(LockName.of(name));
 		Map<LockName, Runnable> work = new LinkedHashMap<>();
 		List<IllegalArgumentException> illegal = new ArrayList<>();
 		for (T item : items) {
@@ -126,7 +139,7 @@ public final class CoordinatedJobs implements Jobs {
 
 	private void runLocked(LockManager locks, LockName item, Runnable action) {
 		try {
-			locks.execute(this.items.request(item), (lease) -> {
+			locks.execute(this.requests.apply(item), (lease) -> {
 				action.run();
 				return item;
 			});
@@ -139,30 +152,30 @@ public final class CoordinatedJobs implements Jobs {
 
 	@Override
 	public List<String> pause(String name, @Nullable Instant until) {
-		JobPoller job = this.coordinator.registry().find(name);
-		Instant now = this.coordinator.host().time().now().truncatedTo(ChronoUnit.MILLIS);
+		JobPoller job = this.registry.find(name);
+		Instant now = this.time.now().truncatedTo(ChronoUnit.MILLIS);
 		Assert.isTrue(until == null || until.isAfter(now), () -> "'until' must lie after " + now + ", or be left out");
-		save(job, new JobPause(now, until, this.coordinator.host().store().instance()));
+		save(job, new JobPause(now, until, this.store.get().instance()));
 		publish(JobCommand.Type.JOB_PAUSED, job, until, "is paused until " + Objects.toString(until, "it is resumed"));
 		return this.pauseWarnings.get();
 	}
 
 	@Override
 	public void resume(String name) {
-		JobPoller job = this.coordinator.registry().find(name);
+		JobPoller job = this.registry.find(name);
 		save(job, null);
 		publish(JobCommand.Type.JOB_RESUMED, job, null, "is resumed");
 	}
 
 	private void save(JobPoller job, @Nullable JobPause pause) {
-		this.coordinator.host().store().requirePauses(job.job().name());
+		this.store.get().requirePauses(job.job().name());
 		Futures.await(job.job().pauses().save(pause));
 		job.on(PollEvent.PAUSE_CHANGED);
 	}
 
 	@Override
 	public void run(String name) {
-		JobPoller job = this.coordinator.registry().find(name);
+		JobPoller job = this.registry.find(name);
 		publish(JobCommand.Type.JOB_RUN_REQUESTED, job, null, "is asked to run now");
 		job.operator().request();
 	}
@@ -170,7 +183,7 @@ public final class CoordinatedJobs implements Jobs {
 	@Override
 	public ScheduledRun runAndWait(String name, Duration timeout) {
 		Assert.isTrue(timeout.compareTo(Duration.ZERO) > 0, "'timeout' must be positive");
-		JobPoller job = this.coordinator.registry().findAny(name);
+		JobPoller job = this.registry.findAny(name);
 		publish(JobCommand.Type.JOB_RUN_REQUESTED, job, null, "is asked to run now");
 		return job.operator().request().await(timeout);
 	}

@@ -7,11 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockManager;
-import io.quorumlock.LockName;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnMissed;
@@ -22,15 +20,18 @@ import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobPoller;
+import io.quorumlock.spring.schedule.polling.JobRegistry;
+import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.RunResult;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
+import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.JobLock;
@@ -40,7 +41,6 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -55,17 +55,21 @@ import org.springframework.util.ClassUtils;
  * class recognizes them at startup by their bytecode or by {@link JobName}, or else at
  * their first call of {@code forEach}. Thread-safe.
  */
-public final class ItemJobs implements SmartInitializingSingleton {
+public final class ItemJobs {
 
 	private static final Logger logger = LoggerFactory.getLogger(ItemJobs.class);
 
-	private final JobCoordinator coordinator;
+	private final JobRegistry registry;
+
+	private final TaskSchedulerDecorator decorator;
+
+	private final Supplier<JobStore> store;
 
 	private final ConfigurableListableBeanFactory beans;
 
 	private final JobDefinitionReader reader;
 
-	private final Function<LockName, LeaseRequest> requests;
+	private final Function<JobState, ItemQueue> queues;
 
 	/**
 	 * The job of each method. The value is empty if the method is not a job, so that
@@ -77,27 +81,26 @@ public final class ItemJobs implements SmartInitializingSingleton {
 
 	/**
 	 * Creates an instance that listens to the calls of the scheduler.
-	 * @param requests returns the request for an item's lock, with the configured times
+	 * @param queues creates the queue of a job
 	 */
-	public ItemJobs(JobCoordinator coordinator, ConfigurableListableBeanFactory beans, JobDefinitionReader reader,
-			Function<LockName, LeaseRequest> requests) {
-		this.coordinator = coordinator;
+	public ItemJobs(JobRegistry registry, JobDefinitionReader reader, TaskSchedulerDecorator decorator,
+			ConfigurableListableBeanFactory beans, Supplier<JobStore> store, Function<JobState, ItemQueue> queues) {
+		this.registry = registry;
+		this.decorator = decorator;
+		this.store = store;
 		this.beans = beans;
 		this.reader = reader;
-		this.requests = requests;
-		coordinator.host().decorator().onCall(this::begin);
+		this.queues = queues;
+		decorator.onCall(this::begin);
 	}
 
 	/**
 	 * Finds the jobs before their first call. An operator can then pause a nightly job
 	 * during the day, and a round that was missed is caught up after startup.
 	 */
-	@Override
-	public void afterSingletonsInstantiated() {
+	public void findJobs() {
 		Set<String> users = JobCoordinator.usersOfJobs(this.beans);
-		for (String name : Stream.concat(users.stream(), this.coordinator.host().decorator().beansWithTasks())
-			.sorted()
-			.toList()) {
+		for (String name : Stream.concat(users.stream(), this.decorator.beansWithTasks()).sorted().toList()) {
 			Object bean = this.beans.getSingleton(name);
 			if (bean != null) {
 				find(name, ClassUtils.getUserClass(AopUtils.getTargetClass(bean)), users.contains(name));
@@ -214,7 +217,7 @@ public final class ItemJobs implements SmartInitializingSingleton {
 
 	private RoundCall call(ItemJob job, TaskCall taskCall) {
 		return taskCall.attachment(job, RoundCall.class,
-				() -> new RoundCall(this.coordinator.host(), job.poller(), job.queue(), taskCall));
+				() -> new RoundCall(this.store, job.poller(), job.queue(), taskCall));
 	}
 
 	private static boolean hasLock(Class<?> type, Method method) {
@@ -241,19 +244,13 @@ public final class ItemJobs implements SmartInitializingSingleton {
 		JobDefinition job = this.reader.read(method.getDeclaringClass(), method, OnMissed.RUN, (mistake) -> {
 			throw new InvalidAnnotationException(List.of(mistake));
 		});
-		JobPoller poller = (job != null) ? this.coordinator.registry().add(job, new JobLock.PerItem(), call) : null;
+		JobPoller poller = (job != null) ? this.registry.add(job, new JobLock.PerItem(), call) : null;
 		if (poller == null) {
 			return Optional.empty();
 		}
-		JobHost host = this.coordinator.host();
-		ItemQueue queue = new ItemQueue(poller.job(), host,
-				() -> new ItemRunner(poller.job(), host, this.beans.getBean(LockManager.class), this.requests));
+		ItemQueue queue = this.queues.apply(poller.job());
 		poller.takePartIn(queue);
 		return Optional.of(new ItemJob(call, poller, queue));
-	}
-
-	LeaseRequest request(LockName item) {
-		return this.requests.apply(item);
 	}
 
 	List<ItemJob> all() {

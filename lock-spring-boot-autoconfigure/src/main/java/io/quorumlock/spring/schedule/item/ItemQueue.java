@@ -10,14 +10,19 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
-import io.quorumlock.spring.schedule.polling.JobHost;
+import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.polling.JobThreads;
 import io.quorumlock.spring.schedule.polling.RoundParticipation;
 import io.quorumlock.spring.schedule.polling.RunResult;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.ItemStep;
 import io.quorumlock.spring.schedule.stored.JobPause;
@@ -25,6 +30,7 @@ import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.RoundReport;
 import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -40,7 +46,7 @@ import org.springframework.util.function.SingletonSupplier;
  * The design note is in the description of this package, under "The item queue".
  * Thread-safe.
  */
-final class ItemQueue implements RoundParticipation {
+public final class ItemQueue implements RoundParticipation {
 
 	private static final Logger logger = LoggerFactory.getLogger(ItemQueue.class);
 
@@ -48,7 +54,11 @@ final class ItemQueue implements RoundParticipation {
 
 	private final JobState job;
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
+
+	private final TimeSource time;
+
+	private final ApplicationState application;
 
 	private final Supplier<ItemRunner> runner;
 
@@ -73,12 +83,20 @@ final class ItemQueue implements RoundParticipation {
 
 	private boolean reporting;
 
-	ItemQueue(JobState job, JobHost host, Supplier<ItemRunner> runner) {
+	/**
+	 * Creates the queue of a job.
+	 * @param locks returns the lock manager, and is asked when the first item runs
+	 * @param requests returns the request for an item's lock, with the configured times
+	 */
+	public ItemQueue(JobState job, Supplier<JobStore> store, TimeSource time, ApplicationState application,
+			Supplier<LockManager> locks, Function<LockName, LeaseRequest> requests) {
 		this.job = job;
-		this.host = host;
-		this.runner = SingletonSupplier.of(runner);
-		this.open = new OpenItems(host.time(), job::now, this::pollAgain);
-		this.reports = new RoundReports(job, host, this::reportOf, this::worker, this::reported);
+		this.store = store;
+		this.time = time;
+		this.application = application;
+		this.runner = SingletonSupplier.of(() -> new ItemRunner(job, store, time, application, locks.get(), requests));
+		this.open = new OpenItems(time, job::now, this::pollAgain);
+		this.reports = new RoundReports(job, store, time, application, this::reportOf, this::worker, this::reported);
 	}
 
 	/**
@@ -97,8 +115,7 @@ final class ItemQueue implements RoundParticipation {
 				.anyMatch((run) -> run.dueAt().equals(entry.dueAt()) && !run.isSameRun(entry)
 						&& run.outcome() != HistoryEntry.Outcome.SUCCEEDED);
 			ItemRound former = round;
-			round = new ItemRound(entry, isRepeat,
-					this.host.time().nanos() - ((last != null) ? last.age().toNanos() : 0));
+			round = new ItemRound(entry, isRepeat, this.time.nanos() - ((last != null) ? last.age().toNanos() : 0));
 			this.latest = (former == null || round.follows(former, this.job.now())) ? round : former;
 		}
 		this.overruled = (pause != null) ? pause : this.overruled;
@@ -110,7 +127,7 @@ final class ItemQueue implements RoundParticipation {
 	void endCall(ItemRound round, @Nullable Throwable failure) {
 		boolean isDue;
 		synchronized (this) {
-			boolean isCutShort = failure != null && this.host.isEnding();
+			boolean isCutShort = failure != null && this.application.isEnding();
 			round.endCall(failure == null, (failure != null && !isCutShort) ? HistoryEntry.describe(failure) : null);
 			round.noteException(failure);
 			isDue = failure != null || !round.isActive();
@@ -137,7 +154,7 @@ final class ItemQueue implements RoundParticipation {
 	/** Adds items to a round in random order, behind the open items of earlier rounds. */
 	void offer(ItemRound round, Map<LockName, ItemStep> steps, int mostThreads) {
 		List<LockName> names = new ArrayList<>(steps.keySet());
-		Entropy entropy = this.host.time().entropy();
+		Entropy entropy = this.time.entropy();
 		for (int i = names.size() - 1; i > 0; i--) {
 			Collections.swap(names, i, (int) (entropy.fraction() * (i + 1)));
 		}
@@ -177,15 +194,15 @@ final class ItemQueue implements RoundParticipation {
 			beginsReporting = !missing.isEmpty() && !this.reporting;
 			this.reporting |= beginsReporting;
 		}
-		missing.forEach((lane) -> this.host.time().start(JobHost.THREADS, () -> work(lane)));
+		missing.forEach((lane) -> JobThreads.start(this.time, () -> work(lane)));
 		if (beginsReporting) {
-			this.host.time().schedule(REPORT_INTERVAL.dividedBy(3), this::reportProgress);
+			this.time.schedule(REPORT_INTERVAL.dividedBy(3), this::reportProgress);
 		}
 	}
 
 	private boolean mayBegin() {
 		JobPause pause = this.job.pauses().current();
-		return !this.host.isStopped() && (pause == null || pause.equals(this.overruled));
+		return !this.application.isStopped() && (pause == null || pause.equals(this.overruled));
 	}
 
 	private void work(int lane) {
@@ -235,7 +252,7 @@ final class ItemQueue implements RoundParticipation {
 			return new ItemRunner.Result(HistoryEntry.describe(ex), ex, true, true);
 		}
 		catch (InterruptedException | RuntimeException ex) {
-			if (!this.host.isEnding() && this.job.recordFailure()) {
+			if (!this.application.isEnding() && this.job.recordFailure()) {
 				// An unavailable store has a warning of its own
 				logger.atLevel((ex instanceof QuorumUnavailableException) ? Level.INFO : Level.WARN)
 					.addKeyValue("job", this.job.name())
@@ -281,7 +298,7 @@ final class ItemQueue implements RoundParticipation {
 		boolean goesOn;
 		synchronized (this) {
 			round = this.latest;
-			goesOn = !this.host.isEnding() && (this.open.lanes().hasThreads() || this.open.hasPostponed());
+			goesOn = !this.application.isEnding() && (this.open.lanes().hasThreads() || this.open.hasPostponed());
 			this.reporting = goesOn;
 			round = (round != null && (round.isActive() || !this.open.isEmpty())) ? round : null;
 		}
@@ -289,7 +306,7 @@ final class ItemQueue implements RoundParticipation {
 			this.reports.report(List.of(round));
 		}
 		if (goesOn) {
-			this.host.time().schedule(REPORT_INTERVAL, this::reportProgress);
+			this.time.schedule(REPORT_INTERVAL, this::reportProgress);
 		}
 	}
 
@@ -306,7 +323,7 @@ final class ItemQueue implements RoundParticipation {
 	}
 
 	private synchronized RoundProgress.@Nullable Worker worker() {
-		return this.open.worker(this.host.store().instance());
+		return this.open.worker(this.store.get().instance());
 	}
 
 	/**

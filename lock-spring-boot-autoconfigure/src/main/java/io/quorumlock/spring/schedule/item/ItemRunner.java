@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
@@ -21,8 +22,9 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.job.internal.RunScope;
 import io.quorumlock.node.StoredFormat;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.schedule.polling.JobHost;
+import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.repository.RepeatedSave;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.ItemRecord;
@@ -31,6 +33,7 @@ import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundReport;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -59,7 +62,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param requests returns the request for an item's lock, with the configured times
  */
-record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockName, LeaseRequest> requests) {
+record ItemRunner(JobState job, Supplier<JobStore> store, TimeSource time, ApplicationState application,
+		LockManager locks, Function<LockName, LeaseRequest> requests) {
 
 	private static final Logger logger = LoggerFactory.getLogger(ItemRunner.class);
 
@@ -112,10 +116,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 		Duration maxHold = (this.locks instanceof QuorumLockManager own) ? own.engine().settings().maxHold(request)
 				: request.maxHold();
 		return (maxHold == null) ? null
-				: this.host.time()
-					.now()
-					.plus(maxHold)
-					.minus(Collections.min(List.of(maxHold.dividedBy(10), TIME_TO_SAVE)));
+				: this.time.now().plus(maxHold).minus(Collections.min(List.of(maxHold.dividedBy(10), TIME_TO_SAVE)));
 	}
 
 	private @Nullable Result runMissing(ItemRound round, SharedLease shared, Optional<Checkpoint.Saved> saved,
@@ -137,8 +138,8 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			CompletableFuture<Void> timeIsUp = new CompletableFuture<>();
 			CompletableFuture<Void> failureSaved = timeIsUp
 				.thenCompose((up) -> save(lease, round, run, startedAt, done, TOO_LONG));
-			Timers.Timer timer = (deadline == null) ? null : this.host.time()
-				.schedule(Duration.between(this.host.time().now(), deadline), () -> giveUp(lease, decided, timeIsUp));
+			Timers.Timer timer = (deadline == null) ? null : this.time
+				.schedule(Duration.between(this.time.now(), deadline), () -> giveUp(lease, decided, timeIsUp));
 			Throwable failure = execute(step, shared, run);
 			if (timer != null) {
 				timer.cancel();
@@ -147,7 +148,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 				Futures.await(failureSaved);
 				return new Result(TOO_LONG, new IllegalStateException(lease.lock() + ": " + TOO_LONG), true, true);
 			}
-			if (!lease.isHeld() || (failure != null && this.host.isEnding())) {
+			if (!lease.isHeld() || (failure != null && this.application.isEnding())) {
 				return null;
 			}
 			if (failure != null) {
@@ -200,11 +201,11 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 	private CompletableFuture<Void> save(Lease lease, ItemRound round, ScheduledRun run, Instant startedAt,
 			List<ItemStep.Id> done, @Nullable String error) {
 		Instant now = this.job.now();
-		String instance = HistoryEntry.firstLine(this.host.store().instance(), HistoryEntry.MAX_INSTANCE_BYTES);
+		String instance = HistoryEntry.firstLine(this.store.get().instance(), HistoryEntry.MAX_INSTANCE_BYTES);
 		ItemRecord last = new ItemRecord(new SavedRun(round.dueAt(), startedAt, now, null, instance),
 				round.entry().startedAt(), run.missedSince().orElse(null), List.copyOf(done), error);
 		Duration retention = RETENTION.plus(this.job.definition().pauseAfter(now));
-		return RepeatedSave.start(lease, this.host.time(), () -> this.job.repository().saveItem(lease, last, retention))
+		return RepeatedSave.start(lease, this.time, () -> this.job.repository().saveItem(lease, last, retention))
 			.saved();
 	}
 
@@ -225,7 +226,7 @@ record ItemRunner(JobState job, JobHost host, LockManager locks, Function<LockNa
 			// The run of a later round counts for this round too, unless the record only
 			// seems later because a clock was far ahead
 			boolean isClockWrong = due.isAfter(this.job.now().plus(SavedRun.LARGEST_SKEW))
-					&& saved.get().age().toNanos() > this.host.time().nanos() - round.openedAtNanos();
+					&& saved.get().age().toNanos() > this.time.nanos() - round.openedAtNanos();
 			return isClockWrong ? null : resultInLaterRound(last, round, steps);
 		}
 		ItemRecord counted = countedIn(round, last);

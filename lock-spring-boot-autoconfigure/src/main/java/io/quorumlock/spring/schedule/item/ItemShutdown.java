@@ -9,7 +9,6 @@ import io.quorumlock.spring.time.Futures;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
-import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.Ordered;
 
@@ -23,16 +22,13 @@ import org.springframework.core.Ordered;
  * the running items have ended, and that passes an interrupt on to them. Items that have
  * not begun are left to other instances.
  */
-public final class ItemShutdown implements ApplicationListener<ContextClosedEvent>, Ordered, SmartLifecycle {
+public final class ItemShutdown implements ApplicationListener<ContextClosedEvent>, Ordered {
 
 	private final ItemJobs jobs;
 
 	private final ApplicationContext context;
 
-	/** Completes when the placeholder task has begun, or when the items have ended. */
 	private volatile CompletableFuture<?> handedOver = CompletableFuture.completedFuture(null);
-
-	private volatile boolean running;
 
 	public ItemShutdown(ItemJobs jobs, ApplicationContext context) {
 		this.jobs = jobs;
@@ -69,6 +65,14 @@ public final class ItemShutdown implements ApplicationListener<ContextClosedEven
 		this.handedOver = CompletableFuture.anyOf(begun, ended);
 	}
 
+	/**
+	 * Completes when the shutdown may go on, because the scheduler has found a thread for
+	 * the placeholder task, or because the items have ended.
+	 */
+	public CompletableFuture<?> handedOver() {
+		return this.handedOver;
+	}
+
 	private static void await(CompletableFuture<?> ended, List<ItemJobs.ItemJob> busy) {
 		try {
 			ended.get();
@@ -82,32 +86,6 @@ public final class ItemShutdown implements ApplicationListener<ContextClosedEven
 		catch (ExecutionException ex) {
 			throw new IllegalStateException(ex.getCause());
 		}
-	}
-
-	@Override
-	public void start() {
-		this.running = true;
-	}
-
-	@Override
-	public void stop() {
-		this.running = false;
-	}
-
-	/**
-	 * Delays the shutdown until the scheduler has found a thread for the placeholder
-	 * task, or the items have ended.
-	 */
-	@Override
-	@SuppressWarnings("FutureReturnValueIgnored")
-	public void stop(Runnable callback) {
-		stop();
-		this.handedOver.whenComplete((done, failure) -> callback.run());
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
 	}
 
 }

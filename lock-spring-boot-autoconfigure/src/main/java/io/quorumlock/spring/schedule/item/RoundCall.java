@@ -9,17 +9,18 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.LockException;
 import io.quorumlock.LockName;
 import io.quorumlock.job.internal.RunScope;
-import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.polling.SkipLog;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.run.RunDecision;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
@@ -48,7 +49,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class RoundCall {
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
 
 	private final JobPoller poller;
 
@@ -73,8 +74,8 @@ final class RoundCall {
 	/** The actions that each item has been passed with. */
 	private final Map<LockName, List<Action>> passed = new HashMap<>();
 
-	RoundCall(JobHost host, JobPoller poller, ItemQueue queue, TaskCall taskCall) {
-		this.host = host;
+	RoundCall(Supplier<JobStore> store, JobPoller poller, ItemQueue queue, TaskCall taskCall) {
+		this.store = store;
 		this.poller = poller;
 		this.job = poller.job();
 		this.queue = queue;
@@ -93,8 +94,8 @@ final class RoundCall {
 
 	private @Nullable ItemRound join() {
 		CallReason reason = this.taskCall.reason();
-		RunDecision decision = new RunDecision(this.host, this.poller, reason);
-		RoundOpener opener = new RoundOpener(this.host, this.job, decision);
+		RunDecision decision = new RunDecision(this.store, this.poller, reason);
+		RoundOpener opener = new RoundOpener(this.job, decision);
 		this.poller.begin();
 		try {
 			Futures.await(this.job.origin().register());

@@ -5,7 +5,6 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockException;
-import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.run.RunDecision;
@@ -21,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Opens a round of a job by saving it, while the caller holds the job's control locks.
  */
-record RoundOpener(JobHost host, JobState job, RunDecision decision) {
+record RoundOpener(JobState job, RunDecision decision) {
 
 	/** Completes with the stored rounds, including the new round if one was due. */
 	CompletableFuture<JobView> openIfDue(RunRepository repository) {
@@ -38,8 +37,7 @@ record RoundOpener(JobHost host, JobState job, RunDecision decision) {
 			}
 			this.decision.logIfCatchUp(due, timing);
 			Instant now = startOfRound(view, timing.now());
-			SavedRun opened = new SavedRun(due.run().dueAt(), now, now, view.succeededAt(),
-					this.host.store().instance());
+			SavedRun opened = repository.newRun(due.run().dueAt(), now, view);
 			RunHistory complete = completeHistory(view);
 			JobView changed = (due.isRepeat() ? view : view.with(opened)).with(due.begin(complete, opened));
 			// The saved run may be the only trace of the former round, and is about to be

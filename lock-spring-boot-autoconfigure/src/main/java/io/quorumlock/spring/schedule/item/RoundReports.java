@@ -18,8 +18,9 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.node.StoredFormat;
-import io.quorumlock.spring.schedule.polling.JobHost;
+import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
@@ -28,6 +29,7 @@ import io.quorumlock.spring.schedule.stored.RoundReport;
 import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +47,11 @@ final class RoundReports {
 
 	private final JobState job;
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
+
+	private final TimeSource time;
+
+	private final ApplicationState application;
 
 	private final Function<ItemRound, RoundReport> reports;
 
@@ -61,10 +67,13 @@ final class RoundReports {
 
 	private boolean writing;
 
-	RoundReports(JobState job, JobHost host, Function<ItemRound, RoundReport> reports,
-			Supplier<RoundProgress.@Nullable Worker> worker, Consumer<ItemRound> reported) {
+	RoundReports(JobState job, Supplier<JobStore> store, TimeSource time, ApplicationState application,
+			Function<ItemRound, RoundReport> reports, Supplier<RoundProgress.@Nullable Worker> worker,
+			Consumer<ItemRound> reported) {
 		this.job = job;
-		this.host = host;
+		this.store = store;
+		this.time = time;
+		this.application = application;
 		this.reports = reports;
 		this.worker = worker;
 		this.reported = reported;
@@ -118,8 +127,8 @@ final class RoundReports {
 				else {
 					rounds.forEach(this.reported);
 				}
-				if (failure == null || !this.host.isEnding()) {
-					this.host.time().schedule((failure == null) ? Duration.ZERO : RETRY, this::write);
+				if (failure == null || !this.application.isEnding()) {
+					this.time.schedule((failure == null) ? Duration.ZERO : RETRY, this::write);
 				}
 			});
 	}
@@ -154,7 +163,7 @@ final class RoundReports {
 		}
 		RoundProgress progress = saved.map((text) -> RoundProgress.read(text.text())).orElseGet(this.job::progress);
 		for (RoundReport report : made) {
-			progress = RoundProgress.with(progress, report, this.host.store().instance(), this.worker.get(),
+			progress = RoundProgress.with(progress, report, this.store.get().instance(), this.worker.get(),
 					this.job.now());
 		}
 		this.job.sawProgress(progress);
@@ -166,8 +175,7 @@ final class RoundReports {
 			boolean hadEnded = before.find(report.entry()).filter(HistoryEntry::hasEnded).isPresent();
 			after.find(report.entry())
 				.filter((run) -> run.hasEnded() && !hadEnded)
-				.ifPresent((run) -> this.host.ended(this.job, run.outcome(),
-						Duration.between(run.startedAt(), now).abs()));
+				.ifPresent((run) -> this.job.announceEnd(run.outcome(), Duration.between(run.startedAt(), now).abs()));
 		}
 	}
 

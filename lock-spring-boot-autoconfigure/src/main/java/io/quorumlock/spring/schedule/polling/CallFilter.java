@@ -1,7 +1,9 @@
 package io.quorumlock.spring.schedule.polling;
 
 import java.time.Duration;
+import java.util.function.Supplier;
 
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.scheduler.TaskTiming;
@@ -28,7 +30,7 @@ public final class CallFilter {
 
 	private final JobState job;
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
 
 	private final JobStateReader stateReader;
 
@@ -37,10 +39,10 @@ public final class CallFilter {
 	/** How late the previous tick was, if it was dropped from a backlog. */
 	private volatile @Nullable Duration droppedLateness;
 
-	CallFilter(JobPoller poller, JobState job, JobHost host, JobStateReader stateReader) {
+	CallFilter(JobPoller poller, JobState job, Supplier<JobStore> store, JobStateReader stateReader) {
 		this.poller = poller;
 		this.job = job;
-		this.host = host;
+		this.store = store;
 		this.stateReader = stateReader;
 	}
 
@@ -52,7 +54,7 @@ public final class CallFilter {
 	public boolean skips(JobDefinition scheduled, CallReason reason) {
 		// Round trips can only be saved if each call asks the store for the same lock
 		boolean hasFixedLock = this.job.declaredLock() instanceof JobLock.Plain plain && !plain.hasKeyExpression();
-		if (reason == CallReason.OPERATOR || !hasFixedLock || !this.host.store().canBeQueried()) {
+		if (reason == CallReason.OPERATOR || !hasFixedLock || !this.store.get().canBeQueried()) {
 			return false;
 		}
 		boolean isQuerying = this.queriesFirst && reason == CallReason.TICK && !isDone(scheduled, reason);

@@ -4,9 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
+import io.quorumlock.election.Leadership;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 
@@ -32,19 +36,22 @@ final class JobCopier {
 
 	private final JobState job;
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
+
+	private final Function<String, Leadership> roles;
 
 	/** Whether the texts of the control locks have been copied to all nodes. */
 	private volatile boolean spread;
 
-	JobCopier(JobState job, JobHost host) {
+	JobCopier(JobState job, Supplier<JobStore> store, Function<String, Leadership> roles) {
 		this.job = job;
-		this.host = host;
+		this.store = store;
+		this.roles = roles;
 	}
 
 	/** Copies what has been found missing. If that fails, the next call tries again. */
 	CompletableFuture<?> copyIfNeeded() {
-		if (!this.spread && this.host.store().hasSeveralNodes()) {
+		if (!this.spread && this.store.get().hasSeveralNodes()) {
 			return this.job.repository().spreadControlValues().thenCompose((done) -> {
 				this.spread = true;
 				this.job.setUncopied(!this.job.view().isEmpty());
@@ -70,8 +77,8 @@ final class JobCopier {
 		}
 		String role = this.job.declaredLock().role();
 		CompletableFuture<Optional<Lease>> acquisition = (role != null)
-				? CompletableFuture.completedFuture(this.host.leadership(role).enter())
-				: this.host.store().tryLock(lock, Duration.ZERO);
+				? CompletableFuture.completedFuture(this.roles.apply(role).enter())
+				: this.store.get().tryLock(lock, Duration.ZERO);
 		return acquisition.thenCompose((found) -> found
 			.map((lease) -> copy(this.job.repository().under(lease)).whenComplete((done, failure) -> lease.release()))
 			.orElseGet(() -> CompletableFuture.completedFuture(false)));

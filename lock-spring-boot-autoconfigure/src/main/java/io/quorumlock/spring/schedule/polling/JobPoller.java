@@ -4,15 +4,20 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.quorumlock.LockException;
+import io.quorumlock.election.Leadership;
 import io.quorumlock.log.WarnOnce;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,7 +49,11 @@ public final class JobPoller {
 
 	private final JobState job;
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
+
+	private final TimeSource time;
+
+	private final ApplicationState application;
 
 	private final JobStateReader stateReader;
 
@@ -68,16 +77,19 @@ public final class JobPoller {
 	/** Logs one error until a poll succeeds again. */
 	private final WarnOnce errorLog = new WarnOnce(logger);
 
-	JobPoller(JobState job, JobHost host) {
+	JobPoller(JobState job, Supplier<JobStore> store, TimeSource time, ApplicationState application, SharedPolls polls,
+			Function<String, Leadership> roles) {
 		this.job = job;
-		this.host = host;
-		this.stateReader = new JobStateReader(job, host);
-		this.copier = new JobCopier(job, host);
-		this.operator = new OperatorRuns(job, host, () -> on(PollEvent.OPERATOR_CALL_ENDED));
-		this.filter = new CallFilter(this, job, host, this.stateReader);
-		this.detector = new MissedRunDetector(job, host, this.stateReader);
-		this.schedule = new PollSchedule(job, host, this::hasItems);
-		this.timer = new PollTimer(host, this.schedule, this::poll);
+		this.store = store;
+		this.time = time;
+		this.application = application;
+		this.stateReader = new JobStateReader(job, store, time);
+		this.copier = new JobCopier(job, store, roles);
+		this.operator = new OperatorRuns(job, time, application, () -> on(PollEvent.OPERATOR_CALL_ENDED));
+		this.filter = new CallFilter(this, job, store, this.stateReader);
+		this.detector = new MissedRunDetector(job, store, application, roles, this.stateReader);
+		this.schedule = new PollSchedule(job, store, time, polls, this::hasItems);
+		this.timer = new PollTimer(time, polls, this.schedule, this::poll);
 	}
 
 	public JobState job() {
@@ -117,7 +129,7 @@ public final class JobPoller {
 	}
 
 	public JobStatus status() {
-		return new StatusReport(this.job, this.host).status();
+		return new StatusReport(this.job, this.store.get().canBeQueried()).status();
 	}
 
 	/**
@@ -189,12 +201,12 @@ public final class JobPoller {
 	}
 
 	private CompletableFuture<?> poll() {
-		if (this.host.isEnding()) {
+		if (this.application.isEnding()) {
 			return CompletableFuture.completedFuture(null);
 		}
 		// Submitting a call applies the scheduler's TaskDecorator, which is application
 		// code and must not run on a thread of the store
-		Executor ownThread = (task) -> this.host.time().schedule(Duration.ZERO, task);
+		Executor ownThread = (task) -> this.time.schedule(Duration.ZERO, task);
 		return CompletableFuture.completedFuture(null)
 			.thenCompose((begun) -> refresh())
 			.thenCompose((done) -> this.copier.copyIfNeeded())
@@ -216,7 +228,7 @@ public final class JobPoller {
 	}
 
 	private void logFailure(Throwable failure) {
-		if (failure instanceof LockException || this.host.isEnding()) {
+		if (failure instanceof LockException || this.application.isEnding()) {
 			logger.debug("Job {} could not be read from the store", this.job.name(), failure);
 			return;
 		}

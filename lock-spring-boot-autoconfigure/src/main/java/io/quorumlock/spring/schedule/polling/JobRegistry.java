@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -21,6 +22,7 @@ import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
+import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +37,13 @@ public final class JobRegistry {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobRegistry.class);
 
-	private final JobHost host;
+	private final JobFactory factory;
+
+	private final BeanFactory beans;
+
+	private final TaskSchedulerDecorator decorator;
+
+	private final List<JobListener> listeners = new CopyOnWriteArrayList<>();
 
 	/** The jobs by class and method name, including those whose cron is disabled. */
 	private final ConcurrentMap<String, JobPoller> jobs = new ConcurrentSkipListMap<>();
@@ -49,8 +57,10 @@ public final class JobRegistry {
 	/** The names of the jobs that have ever been enabled. */
 	private final Set<String> announced = new HashSet<>();
 
-	public JobRegistry(JobHost host) {
-		this.host = host;
+	public JobRegistry(JobFactory factory, BeanFactory beans, TaskSchedulerDecorator decorator) {
+		this.factory = factory;
+		this.beans = beans;
+		this.decorator = decorator;
 	}
 
 	/**
@@ -96,8 +106,7 @@ public final class JobRegistry {
 		}
 		// The lock's name does not become the id, because other jobs from code may use
 		// the same lock and are not known before their first call
-		return put(new JobState(job, new JobLock.Plain(null, lock), this.host,
-				(repository) -> new TaskFromCode(job, this.host.time())));
+		return put(this.factory.ofTaskFromCode(job, new JobLock.Plain(null, lock), this.listeners));
 	}
 
 	/**
@@ -121,7 +130,7 @@ public final class JobRegistry {
 			return poller;
 		}
 		// A job from code has taken the place of this one while it was disabled
-		return this.host.decorator().handle(owner.bean(), owner.method()).isPresent() ? put(declaration) : null;
+		return this.decorator.handle(owner.bean(), owner.method()).isPresent() ? put(declaration) : null;
 	}
 
 	private @Nullable Declaration declarationOf(TaskOwner owner) {
@@ -139,13 +148,11 @@ public final class JobRegistry {
 	}
 
 	private JobPoller put(Declaration declared) {
-		return put(new JobState(declared.job(), declared.lock(), this.host,
-				(repository) -> new ScheduledMethod(declared.job(), declared.lock(), declared.method(), repository,
-						this.host)));
+		return put(this.factory.ofMethod(declared.job(), declared.lock(), declared.method(), this.listeners));
 	}
 
-	private JobPoller put(JobState job) {
-		JobPoller poller = new JobPoller(job, this.host);
+	private JobPoller put(JobPoller poller) {
+		JobState job = poller.job();
 		close(this.jobs.put(job.definition().method(), poller));
 		if (job.declaredLock().name() != null || job.definition().explicitName() != null) {
 			identify();
@@ -154,9 +161,15 @@ public final class JobRegistry {
 		return poller;
 	}
 
+	/** Tells a listener about all jobs, including those that are already known. */
+	public synchronized void addListener(JobListener listener) {
+		this.listeners.add(listener);
+		enabled().forEach((poller) -> listener.added(poller.job().name()));
+	}
+
 	private void announce(JobState job) {
 		if (job.definition().isEnabled() && this.announced.add(job.name())) {
-			this.host.listeners().forEach((listener) -> listener.added(job.name()));
+			this.listeners.forEach((listener) -> listener.added(job.name()));
 		}
 	}
 
@@ -190,10 +203,10 @@ public final class JobRegistry {
 	 * and schedule, another instance of the bean.
 	 */
 	private boolean isPrototype(String bean) {
-		BeanFactory beans = this.host.beans();
+
 		String target = ScopedProxyUtils.getTargetBeanName(bean);
-		return beans.containsBean(target) ? beans.isPrototype(target)
-				: beans.containsBean(bean) && beans.isPrototype(bean);
+		return this.beans.containsBean(target) ? this.beans.isPrototype(target)
+				: this.beans.containsBean(bean) && this.beans.isPrototype(bean);
 	}
 
 	/** Returns the job of a method, or {@code null} if it runs on every instance. */

@@ -4,13 +4,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.function.Function;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.repository.JobPauses;
 import io.quorumlock.spring.schedule.repository.JobRepository;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.SavedRun;
@@ -18,7 +18,7 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.RunKind;
-import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,7 +55,9 @@ public final class JobState {
 
 	private final JobOrigin origin;
 
-	private final TimeSource time;
+	private final Ticker time;
+
+	private final List<JobListener> listeners;
 
 	private final JobRepository repository;
 
@@ -94,13 +96,15 @@ public final class JobState {
 	/** The view of the latest holder on this instance. Queries never replace it. */
 	private @Nullable HeldView held;
 
-	JobState(JobDefinition job, JobLock lock, JobHost host, Function<JobRepository, JobOrigin> origin) {
-		this.name = job.name();
+	JobState(String name, JobLock lock, JobRepository repository, JobOrigin origin, Ticker time,
+			List<JobListener> listeners) {
+		this.name = name;
 		this.declaredLock = lock;
 		this.lock = lock.lock();
-		this.time = host.time();
-		this.repository = new JobRepository(job, lock, host::store, this.time);
-		this.origin = origin.apply(this.repository);
+		this.repository = repository;
+		this.origin = origin;
+		this.time = time;
+		this.listeners = listeners;
 	}
 
 	/** Returns the job with its present schedules, which may change at any time. */
@@ -218,6 +222,11 @@ public final class JobState {
 
 	public synchronized void recordSuccess() {
 		this.failing = false;
+	}
+
+	/** Tells the {@link JobListener listeners} that a run or a round has ended. */
+	public void announceEnd(HistoryEntry.Outcome outcome, Duration duration) {
+		this.listeners.forEach((listener) -> listener.ended(this.name, outcome, duration));
 	}
 
 	public synchronized void beginSaving() {

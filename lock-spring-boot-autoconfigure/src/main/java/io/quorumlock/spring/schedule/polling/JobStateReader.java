@@ -2,14 +2,17 @@ package io.quorumlock.spring.schedule.polling;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.spring.schedule.repository.JobRepository;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.status.LockClaim;
+import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,21 +23,24 @@ final class JobStateReader {
 
 	private final JobState job;
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
+
+	private final Ticker time;
 
 	/** What the last refresh has found out about the holder of the job's lock. */
 	private volatile @Nullable OwnerReport owner;
 
 	private final HolderActivity activity = new HolderActivity();
 
-	JobStateReader(JobState job, JobHost host) {
+	JobStateReader(JobState job, Supplier<JobStore> store, Ticker time) {
 		this.job = job;
-		this.host = host;
+		this.store = store;
+		this.time = time;
 	}
 
 	/** Brings the job's pause, runs and progress up to date. */
 	CompletableFuture<?> refresh() {
-		return this.host.store().together(() -> {
+		return this.store.get().together(() -> {
 			long version = this.job.version();
 			return CompletableFuture.allOf(this.job.pauses().refresh(), readRuns(version));
 		});
@@ -62,10 +68,10 @@ final class JobStateReader {
 	@Nullable String livingHolder(Duration within) {
 		OwnerReport report = this.owner;
 		LockClaim holder = (report != null) ? report.holder() : null;
-		if (holder != null && holder.instanceId().equals(this.host.store().instance())) {
+		if (holder != null && holder.instanceId().equals(this.store.get().instance())) {
 			return holder.instanceId();
 		}
-		return this.activity.holderActiveSince(this.host.time().nanos() - within.toNanos());
+		return this.activity.holderActiveSince(this.time.nanos() - within.toNanos());
 	}
 
 	/** Returns whether the last refresh has found the job's lock free. */
@@ -82,15 +88,15 @@ final class JobStateReader {
 		OwnerReport report = this.owner;
 		RunHistory history = this.job.view().history();
 		return report != null && history.isRunning() && !hasLeft(history.runs().get(0), report)
-				&& !history.runs().get(0).isOf(this.host.store().instance())
+				&& !history.runs().get(0).isOf(this.store.get().instance())
 				&& report.remaining().compareTo(PollSchedule.ATTENTIVE) > 0;
 	}
 
 	private CompletableFuture<JobView> view(LockName lock) {
 		CompletableFuture<JobRepository.Sighting> runs = this.job.repository().queryRuns(lock);
-		return this.host.store().owner(lock).thenCompose((report) -> {
+		return this.store.get().owner(lock).thenCompose((report) -> {
 			this.owner = report.orElse(null);
-			this.activity.reported(report.orElse(null), this.host.time().nanos());
+			this.activity.reported(report.orElse(null), this.time.nanos());
 			return runs.thenApply(this::conclude).thenCompose((view) -> {
 				boolean isDoubtful = view.history().isRunning() && report.isPresent()
 						&& hasLeft(view.history().runs().get(0), report.get());
@@ -105,7 +111,7 @@ final class JobStateReader {
 	 * younger than the view can show that.
 	 */
 	private CompletableFuture<JobView> confirmRunning(LockName lock, JobView view) {
-		return this.host.store().owner(lock).thenCompose((report) -> {
+		return this.store.get().owner(lock).thenCompose((report) -> {
 			if (report.isEmpty() || !hasLeft(view.history().runs().get(0), report.get())) {
 				return CompletableFuture.completedFuture(view);
 			}
@@ -139,7 +145,7 @@ final class JobStateReader {
 	}
 
 	private CompletableFuture<?> readProgress() {
-		if (!this.host.store().canBeQueried()) {
+		if (!this.store.get().canBeQueried()) {
 			return CompletableFuture.completedFuture(null);
 		}
 		return this.job.repository().queryProgress().thenAccept((seen) -> this.job.sawProgress(seen.orElse(null)));

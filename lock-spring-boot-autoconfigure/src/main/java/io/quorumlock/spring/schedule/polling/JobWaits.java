@@ -11,6 +11,7 @@ import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
+import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.waits.ApplicationWait;
 import io.quorumlock.spring.waits.StartupBlocker;
 import org.jspecify.annotations.Nullable;
@@ -26,9 +27,9 @@ public final class JobWaits {
 	/** The calls that occupy a thread of a scheduler. */
 	private final Set<TaskCall> running = ConcurrentHashMap.newKeySet();
 
-	public JobWaits(JobHost host, JobRegistry registry) {
+	public JobWaits(TaskSchedulerDecorator decorator, JobRegistry registry) {
 		this.registry = registry;
-		host.decorator().onCall((call) -> {
+		decorator.onCall((call) -> {
 			this.running.add(call);
 			call.onEnd((failure) -> this.running.remove(call));
 		});

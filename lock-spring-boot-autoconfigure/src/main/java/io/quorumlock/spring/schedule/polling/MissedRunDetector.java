@@ -4,9 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.election.Leadership;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.timing.JobLock;
@@ -17,7 +20,8 @@ import io.quorumlock.spring.schedule.timing.Schedule;
  * Judges from what a poll has read whether this instance should call a job, and reports
  * its finding as a {@link PollEvent}. No method blocks.
  */
-record MissedRunDetector(JobState job, JobHost host, JobStateReader stateReader) {
+record MissedRunDetector(JobState job, Supplier<JobStore> store, ApplicationState application,
+		Function<String, Leadership> roles, JobStateReader stateReader) {
 
 	/** How long a poll waits for a lock that is taken. */
 	private static final Duration LOCK_WAIT = Duration.ofSeconds(2);
@@ -25,7 +29,7 @@ record MissedRunDetector(JobState job, JobHost host, JobStateReader stateReader)
 	/** Returns whether the job needs no role, or this instance leads its role. */
 	boolean mayRunHere() {
 		String role = this.job.declaredLock().role();
-		return role == null || this.host.leadership(role).isLeader();
+		return role == null || this.roles.apply(role).isLeader();
 	}
 
 	/**
@@ -33,7 +37,7 @@ record MissedRunDetector(JobState job, JobHost host, JobStateReader stateReader)
 	 * own lock manager or because the job's lock is not known yet.
 	 */
 	boolean isBlind() {
-		return !this.host.store().canBeQueried() || (this.job.lock() == null && !this.job.declaredLock().hasRounds());
+		return !this.store.get().canBeQueried() || (this.job.lock() == null && !this.job.declaredLock().hasRounds());
 	}
 
 	/**
@@ -46,7 +50,7 @@ record MissedRunDetector(JobState job, JobHost host, JobStateReader stateReader)
 		if (isBlind() || !(this.job.declaredLock() instanceof JobLock.Plain) || this.stateReader.isLockFree()) {
 			return CompletableFuture.completedFuture(true);
 		}
-		return this.host.store()
+		return this.store.get()
 			.tryLock(Objects.requireNonNull(this.job.lock()), LOCK_WAIT)
 			.thenCompose((found) -> found
 				.map((lease) -> lease.release().thenCompose((done) -> afterWaiting.get()).thenApply((done) -> true))
@@ -69,8 +73,9 @@ record MissedRunDetector(JobState job, JobHost host, JobStateReader stateReader)
 	boolean needsCall(PollState state, RoundParticipation rounds) {
 		TaskHandle handle = this.job.origin().handle();
 		Instant now = this.job.now();
-		if (handle == null || handle.timing().notBefore().isAfter(now) || this.host.isStopped() || this.job.isBusy()
-				|| this.job.pauses().current() != null || !mayRunHere() || this.stateReader.isRunningElsewhere()) {
+		if (handle == null || handle.timing().notBefore().isAfter(now) || this.application.isStopped()
+				|| this.job.isBusy() || this.job.pauses().current() != null || !mayRunHere()
+				|| this.stateReader.isRunningElsewhere()) {
 			return false;
 		}
 		JobView view = this.job.view();

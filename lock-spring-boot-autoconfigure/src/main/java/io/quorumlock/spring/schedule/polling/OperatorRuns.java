@@ -6,6 +6,7 @@ import java.util.List;
 
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +18,9 @@ public final class OperatorRuns {
 
 	private final JobState job;
 
-	private final JobHost host;
+	private final TimeSource time;
+
+	private final ApplicationState application;
 
 	private final Runnable afterRun;
 
@@ -30,9 +33,10 @@ public final class OperatorRuns {
 	/** The results of the calls that have been submitted, but have not begun. */
 	private final List<RunResult> submitted = new ArrayList<>();
 
-	OperatorRuns(JobState job, JobHost host, Runnable afterRun) {
+	OperatorRuns(JobState job, TimeSource time, ApplicationState application, Runnable afterRun) {
 		this.job = job;
-		this.host = host;
+		this.time = time;
+		this.application = application;
 		this.afterRun = afterRun;
 		this.next = new RunResult(job.name());
 	}
@@ -42,14 +46,14 @@ public final class OperatorRuns {
 	 * run does not inherit the context of the operator's thread.
 	 */
 	public synchronized RunResult request() {
-		this.host.time().schedule(Duration.ZERO, this::submit);
+		this.time.schedule(Duration.ZERO, this::submit);
 		return this.next;
 	}
 
 	private void submit() {
 		RunResult result;
 		synchronized (this) {
-			this.requested = this.host.isStopped();
+			this.requested = this.application.isStopped();
 			if (this.requested) {
 				return;
 			}

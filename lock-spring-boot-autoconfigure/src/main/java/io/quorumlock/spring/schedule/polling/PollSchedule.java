@@ -6,9 +6,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobTiming;
+import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,7 +45,11 @@ final class PollSchedule {
 
 	private final JobState job;
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
+
+	private final Ticker time;
+
+	private final SharedPolls polls;
 
 	private final BooleanSupplier hasItems;
 
@@ -53,14 +60,16 @@ final class PollSchedule {
 	 */
 	private final AtomicReference<@Nullable Long> yieldedAt = new AtomicReference<>();
 
-	PollSchedule(JobState job, JobHost host, BooleanSupplier hasItems) {
+	PollSchedule(JobState job, Supplier<JobStore> store, Ticker time, SharedPolls polls, BooleanSupplier hasItems) {
 		this.job = job;
-		this.host = host;
+		this.store = store;
+		this.time = time;
+		this.polls = polls;
 		this.hasItems = hasItems;
 	}
 
 	void pollBegins() {
-		this.polledAt = this.host.time().nanos();
+		this.polledAt = this.time.nanos();
 		this.yieldedAt.set(null);
 	}
 
@@ -68,17 +77,17 @@ final class PollSchedule {
 	 * Puts off the next poll, because another instance seems to run the job.
 	 */
 	void leaveTimeForOtherInstance() {
-		this.yieldedAt.compareAndSet(null, this.host.time().nanos());
+		this.yieldedAt.compareAndSet(null, this.time.nanos());
 	}
 
 	/** Returns the time of the next look, which is never in the past. */
 	long next() {
-		long now = this.host.time().nanos();
-		long poll = this.host.polls().after(now, interval());
+		long now = this.time.nanos();
+		long poll = this.polls.after(now, interval());
 		Duration left = untilMissed(now);
 		if (left.compareTo(Duration.ZERO) <= 0) {
 			// The job is due, but this instance cannot call it now
-			left = Duration.ofNanos(this.host.polls().after(now, ATTENTIVE) - now);
+			left = Duration.ofNanos(this.polls.after(now, ATTENTIVE) - now);
 		}
 		return (left.compareTo(Duration.ofNanos(poll - now)) < 0) ? now + left.toNanos() : poll;
 	}
@@ -88,9 +97,8 @@ final class PollSchedule {
 	 * call has meanwhile run the job, or has seen its run.
 	 */
 	boolean isNeeded() {
-		long now = this.host.time().nanos();
-		return this.host.polls().after(this.polledAt, interval()) - now <= 0
-				|| untilMissed(now).compareTo(Duration.ZERO) <= 0;
+		long now = this.time.nanos();
+		return this.polls.after(this.polledAt, interval()) - now <= 0 || untilMissed(now).compareTo(Duration.ZERO) <= 0;
 	}
 
 	private Duration interval() {
@@ -111,7 +119,7 @@ final class PollSchedule {
 		Duration left = Duration.between(timing.now(), at);
 		Long yielded = this.yieldedAt.get();
 		return (yielded == null) ? left
-				: Collections.max(List.of(left, Duration.ofNanos(this.host.polls().after(yielded, ATTENTIVE) - now)));
+				: Collections.max(List.of(left, Duration.ofNanos(this.polls.after(yielded, ATTENTIVE) - now)));
 	}
 
 	private @Nullable Instant missedAt(JobTiming timing) {
@@ -122,7 +130,7 @@ final class PollSchedule {
 		}
 		SavedRun.Last last = timing.view().last();
 		if (next == null || at.isBefore(next) || last == null
-				|| last.run().instance().equals(this.host.store().instance())) {
+				|| last.run().instance().equals(this.store.get().instance())) {
 			return at;
 		}
 		return Collections

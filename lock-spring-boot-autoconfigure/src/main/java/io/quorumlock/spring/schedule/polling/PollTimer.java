@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PollTimer {
 
-	private final JobHost host;
+	private final Ticker time;
+
+	private final SharedPolls polls;
 
 	private final PollSchedule plan;
 
@@ -39,8 +42,9 @@ final class PollTimer {
 	 * Creates a timer that is not started yet.
 	 * @param poll begins a look, and completes when it has ended
 	 */
-	PollTimer(JobHost host, PollSchedule plan, Supplier<CompletableFuture<?>> poll) {
-		this.host = host;
+	PollTimer(Ticker time, SharedPolls polls, PollSchedule plan, Supplier<CompletableFuture<?>> poll) {
+		this.time = time;
+		this.polls = polls;
 		this.plan = plan;
 		this.poll = poll;
 	}
@@ -58,7 +62,7 @@ final class PollTimer {
 
 	/** Requests a look. */
 	synchronized void pollIn(Duration delay) {
-		long at = this.host.time().nanos() + delay.toNanos();
+		long at = this.time.nanos() + delay.toNanos();
 		if (this.requestedAt == null || at - this.requestedAt < 0) {
 			this.requestedAt = at;
 		}
@@ -82,7 +86,7 @@ final class PollTimer {
 			this.timer.cancel();
 		}
 		this.firesAt = at;
-		this.timer = this.host.polls().schedule(at, this::fire);
+		this.timer = this.polls.schedule(at, this::fire);
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")

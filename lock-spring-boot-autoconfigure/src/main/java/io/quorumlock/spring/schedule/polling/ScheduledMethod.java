@@ -8,17 +8,19 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.schedule.repository.JobRepository;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
+import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.TaskSchedules;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ReflectionUtils;
 
 /** The origin of a job whose method is {@code @Scheduled}. */
@@ -28,20 +30,25 @@ final class ScheduledMethod implements JobOrigin {
 
 	private final BeanMethod method;
 
-	private final JobHost host;
+	private final TaskSchedulerDecorator decorator;
+
+	private final BeanFactory beans;
+
+	private final TimeSource time;
 
 	private final CurrentSchedule schedule;
 
 	/** The task from code that calls the method since its own tasks were cancelled. */
 	private final TaskFromCode successor;
 
-	ScheduledMethod(JobDefinition declared, JobLock lock, BeanMethod method, JobRepository repository, JobHost host) {
+	ScheduledMethod(JobDefinition declared, BeanMethod method, CurrentSchedule schedule,
+			TaskSchedulerDecorator decorator, BeanFactory beans, TimeSource time) {
 		this.method = method;
-		this.host = host;
-		// A shutdown cancels the tasks one by one, which is no change of the schedule
-		this.schedule = new CurrentSchedule(declared, lock, repository, host.time(),
-				() -> host.isEnding() ? List.of() : host.decorator().handles(method.bean(), method.method()));
-		this.successor = new TaskFromCode(declared, host.time());
+		this.decorator = decorator;
+		this.beans = beans;
+		this.time = time;
+		this.schedule = schedule;
+		this.successor = new TaskFromCode(declared, time);
 	}
 
 	CurrentSchedule schedule() {
@@ -60,7 +67,7 @@ final class ScheduledMethod implements JobOrigin {
 
 	@Override
 	public @Nullable TaskHandle handle() {
-		return this.host.decorator().handle(this.method.bean(), this.method.method()).orElse(null);
+		return this.decorator.handle(this.method.bean(), this.method.method()).orElse(null);
 	}
 
 	@Override
@@ -105,7 +112,7 @@ final class ScheduledMethod implements JobOrigin {
 	@Override
 	public boolean isExpected() {
 		// A bean that is lazy, or whose scope was refreshed, has no slot
-		return handle() != null || (this.successor.handle() == null && BootVersion.isScheduling(this.host.beans()));
+		return handle() != null || (this.successor.handle() == null && BootVersion.isScheduling(this.beans));
 	}
 
 	@Override
@@ -140,10 +147,10 @@ final class ScheduledMethod implements JobOrigin {
 	 */
 	@Override
 	public void warnIfUnscheduled(JobLock lock) {
-		if (this.host.decorator().beansWithTasks().noneMatch(this.method.bean()::equals)) {
+		if (this.decorator.beansWithTasks().noneMatch(this.method.bean()::equals)) {
 			return;
 		}
-		if (!lock.hasRounds() && !this.host.decorator().isScheduledThroughProxy(this.method.bean())) {
+		if (!lock.hasRounds() && !this.decorator.isScheduledThroughProxy(this.method.bean())) {
 			logger.atWarn()
 				.addKeyValue("job", definition().name())
 				.log("Spring calls {} without its proxy, so it runs on every instance WITHOUT its lock. This happens "
@@ -164,22 +171,25 @@ final class ScheduledMethod implements JobOrigin {
 	 * run if Spring does not schedule the method on this instance.
 	 */
 	private TaskHandle withoutScheduler() {
-		return this.host.decorator()
-			.withoutScheduler(new TaskOwner(this.method.bean(), this.method, this.method.method()), () -> {
-				try {
-					this.method.call(this.host.beans());
-				}
-				catch (Throwable ex) {
-					ReflectionUtils.rethrowRuntimeException(ex);
-				}
-			}, (task) -> this.host.time().start(JobHost.THREADS, () -> {
-				try {
-					task.run();
-				}
-				catch (RuntimeException ex) {
-					logger.atError().addKeyValue("job", definition().name()).setCause(ex).log("{} failed", this.method);
-				}
-			}));
+		return this.decorator.withoutScheduler(new TaskOwner(this.method.bean(), this.method, this.method.method()),
+				() -> {
+					try {
+						this.method.call(this.beans);
+					}
+					catch (Throwable ex) {
+						ReflectionUtils.rethrowRuntimeException(ex);
+					}
+				}, (task) -> JobThreads.start(this.time, () -> {
+					try {
+						task.run();
+					}
+					catch (RuntimeException ex) {
+						logger.atError()
+							.addKeyValue("job", definition().name())
+							.setCause(ex)
+							.log("{} failed", this.method);
+					}
+				}));
 	}
 
 }

@@ -16,15 +16,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * Derives the {@link JobStatus} of a job from what this instance has last seen, without
  * asking the store.
+ *
+ * @param canBeQueried whether polls can see the runs of other instances
  */
-record StatusReport(JobState job, JobHost host) {
+record StatusReport(JobState job, boolean canBeQueried) {
 
 	JobStatus status() {
 		TaskHandle handle = this.job.origin().handle();
 		JobView view = this.job.view();
 		JobTiming timing = this.job.timing(view);
 		JobPause pause = this.job.pauses().current();
-		Duration overdue = (pause == null && this.job.origin().isExpected() && this.host.store().canBeQueried())
+		Duration overdue = (pause == null && this.job.origin().isExpected() && this.canBeQueried)
 				? timing.overdue((handle != null) ? handle.timing().notBefore() : Instant.EPOCH, this.job.clockLead())
 				: null;
 		SavedRun.Last last = view.last();

@@ -98,7 +98,7 @@ public final class JobRepository {
 
 	/** Opens the runs for the holder of the job's lock or role. */
 	public RunRepository under(Lease lease) {
-		return new RunRepository(this.keys, (key) -> lease);
+		return new RunRepository(store(), this.keys, (key) -> lease);
 	}
 
 	/**
@@ -106,7 +106,7 @@ public final class JobRepository {
 	 */
 	public <T> CompletableFuture<T> underControlLocks(Function<RunRepository, CompletableFuture<T>> work) {
 		JobKeys where = this.keys;
-		return store().locked(where.control(), (leases) -> work.apply(new RunRepository(where, leases)));
+		return store().locked(where.control(), (leases) -> work.apply(new RunRepository(store(), where, leases)));
 	}
 
 	/** Queries the runs that are saved with the job's lock or role. */

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.schedule.repository;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runs of a job, as the holder of their locks reads and saves them. Those locks are
@@ -23,12 +25,15 @@ import io.quorumlock.spring.time.Futures;
  */
 public final class RunRepository {
 
+	private final JobStore store;
+
 	private final JobKeys keys;
 
 	/** Returns the lease with which the texts of a key are saved. */
 	private final Function<String, Lease> leases;
 
-	RunRepository(JobKeys keys, Function<String, Lease> leases) {
+	RunRepository(JobStore store, JobKeys keys, Function<String, Lease> leases) {
+		this.store = store;
 		this.keys = keys;
 		this.leases = leases;
 	}
@@ -44,6 +49,17 @@ public final class RunRepository {
 
 	public CompletableFuture<JobView> read() {
 		return LatestValues.read(this.keys.runs(), (key, text) -> this.leases.apply(key).checkpoint(text).readAsync());
+	}
+
+	/** Returns a run that this instance begins now, after the runs of a view. */
+	public SavedRun newRun(Instant dueAt, Instant now, JobView view) {
+		return new SavedRun(dueAt, now, now, view.succeededAt(), this.store.instance());
+	}
+
+	/** Saves the history, and the last run if one is given, in one batch. */
+	public CompletableFuture<?> saveTogether(@Nullable SavedRun run, RunHistory history) {
+		return this.store.together(() -> (run != null) ? CompletableFuture.allOf(save(run), save(history))
+				: CompletableFuture.allOf(save(history)));
 	}
 
 	public CompletableFuture<?> save(SavedRun run) {

@@ -1,11 +1,11 @@
 package io.quorumlock.spring.schedule.run;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
@@ -13,24 +13,31 @@ import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.schedule.polling.JobHost;
+import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobListener;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.polling.JobThreads;
+import io.quorumlock.spring.schedule.polling.JobWaits;
 import io.quorumlock.spring.schedule.polling.PollEvent;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
+import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.spring.waits.LongWaits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationListener;
@@ -40,7 +47,7 @@ import org.springframework.context.SmartLifecycle;
  * The entry point to the jobs of an application, that is, to its scheduled methods that
  * run once for all instances.
  * <p>
- * The coordinator has three tasks:
+ * The coordinator has four tasks:
  * <ul>
  * <li>At startup, it collects the jobs in the {@link JobRegistry}, which creates a
  * {@link JobState} and a {@link JobPoller} for each. It starts the watches when the
@@ -49,6 +56,8 @@ import org.springframework.context.SmartLifecycle;
  * call by application code. Only the scheduler's call gets a {@link ScheduledCall}, and
  * can be skipped because another instance has run the job.</li>
  * <li>It gives the status of the jobs to the endpoint, the console and the meters.</li>
+ * <li>It receives the lifecycle callbacks of Spring for all parts of the jobs, which
+ * therefore need not be beans.</li>
  * </ul>
  * <p>
  * The coordinator does not decide whether a job is due ({@link JobTiming} does), and it
@@ -56,12 +65,26 @@ import org.springframework.context.SmartLifecycle;
  * running or stopped. While the context is stopped, the watches submit no calls and no
  * item begins. Thread-safe.
  */
-public final class JobCoordinator
-		implements ApplicationListener<ApplicationReadyEvent>, SmartLifecycle, DisposableBean {
+public final class JobCoordinator implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent>,
+		SmartLifecycle, DisposableBean {
+
+	/** The name of the coordinator's bean. */
+	public static final String BEAN_NAME = "lockScheduledRuns";
+
+	/** The name of the {@link Jobs} bean. */
+	public static final String JOBS_BEAN_NAME = "lockJobs";
 
 	private static final Duration REGISTER_RETRY = Duration.ofSeconds(5);
 
-	private final JobHost host;
+	private final TaskSchedulerDecorator decorator;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final Supplier<JobStore> store;
+
+	private final TimeSource time;
+
+	private final ApplicationState application;
 
 	private final JobRegistry registry;
 
@@ -69,17 +92,45 @@ public final class JobCoordinator
 
 	private final JobDefinitionReader reader;
 
+	private final LongWaits longWaits;
+
 	private volatile boolean ready;
 
-	private volatile boolean running = true;
+	private volatile Runnable startup = () -> {
+	};
 
-	public JobCoordinator(JobHost host, JobDefinitionReader reader) {
-		this.host = host;
-		this.registry = new JobRegistry(host);
-		this.tasksInCode = new TasksInCode(host, this.registry, reader);
+	private volatile Supplier<CompletableFuture<?>> stopDelay = () -> CompletableFuture.completedFuture(null);
+
+	public JobCoordinator(JobRegistry registry, JobDefinitionReader reader, TaskSchedulerDecorator decorator,
+			ConfigurableListableBeanFactory beans, Supplier<JobStore> store, TimeSource time,
+			ApplicationState application) {
+		this.decorator = decorator;
+		this.beans = beans;
+		this.store = store;
+		this.time = time;
+		this.application = application;
+		this.registry = registry;
+		this.tasksInCode = new TasksInCode(store, time, application, this.registry, reader);
 		this.reader = reader;
-		host.decorator().onTasksChanged(this::follow);
-		host.decorator().onCall(this::noteTick);
+		decorator.onTasksChanged(this::follow);
+		decorator.onCall(this::noteTick);
+		this.longWaits = new LongWaits(time, new JobWaits(decorator, registry)::find);
+	}
+
+	/** Sets the action that finds further jobs once all singletons exist. */
+	public void onStartup(Runnable action) {
+		this.startup = action;
+	}
+
+	/** Sets what a stop of the application context has to wait for. */
+	public void delayStopUntil(Supplier<CompletableFuture<?>> delay) {
+		this.stopDelay = delay;
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		this.decorator.install();
+		this.startup.run();
 	}
 
 	/** Adds a scheduled method that has a lock or a role. */
@@ -94,7 +145,7 @@ public final class JobCoordinator
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		this.ready = true;
-		boolean isScheduling = BootVersion.isScheduling(this.host.beans());
+		boolean isScheduling = BootVersion.isScheduling(this.beans);
 		for (JobPoller poller : this.registry.all()) {
 			if (poller.job().definition().isEnabled()) {
 				poller.begin();
@@ -123,7 +174,7 @@ public final class JobCoordinator
 	}
 
 	private void follow(TaskOwner owner, boolean isComplete) {
-		boolean isSwitchedOff = isComplete && this.host.decorator().handle(owner.bean(), owner.method()).isEmpty()
+		boolean isSwitchedOff = isComplete && this.decorator.handle(owner.bean(), owner.method()).isEmpty()
 				&& this.reader.isSwitchedOff(owner.method());
 		JobPoller poller = this.registry.follow(owner, isComplete, isSwitchedOff);
 		if (poller == null || !this.ready) {
@@ -145,8 +196,8 @@ public final class JobCoordinator
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void registerDisabled(JobState job) {
 		job.origin().register().whenComplete((done, failure) -> {
-			if (failure != null && !this.host.isEnding()) {
-				this.host.time().schedule(REGISTER_RETRY, () -> registerDisabled(job));
+			if (failure != null && !this.application.isEnding()) {
+				this.time.schedule(REGISTER_RETRY, () -> registerDisabled(job));
 			}
 		});
 	}
@@ -184,7 +235,7 @@ public final class JobCoordinator
 			poller.on(PollEvent.TICK_REACHED_LOCK);
 		}
 		ScheduledCall call = taskCall.attachment(poller, ScheduledCall.class,
-				() -> new ScheduledCall(this.host, poller, scheduled, taskCall));
+				() -> newCall(poller, scheduled, taskCall));
 		return call.isUsedUp() ? null : call;
 	}
 
@@ -196,7 +247,11 @@ public final class JobCoordinator
 	@Nullable ScheduledCall claimSubscription(JobDefinition job) {
 		JobPoller poller = this.registry.get(job);
 		return (TaskCall.current() != null || poller == null) ? claim(job)
-				: new ScheduledCall(this.host, poller, poller.job().definition(), null);
+				: newCall(poller, poller.job().definition(), null);
+	}
+
+	private ScheduledCall newCall(JobPoller poller, JobDefinition scheduled, @Nullable TaskCall taskCall) {
+		return new ScheduledCall(this.store, this.time, this.application, poller, scheduled, taskCall);
 	}
 
 	/**
@@ -228,16 +283,12 @@ public final class JobCoordinator
 	public static boolean isStandingBy() {
 		TaskCall taskCall = TaskCall.current();
 		return LeaseScope.all().isEmpty()
-				&& ((taskCall != null && taskCall.reason() != CallReason.TICK) || isOnOwnThread());
+				&& ((taskCall != null && taskCall.reason() != CallReason.TICK) || JobThreads.isCurrent());
 	}
 
 	/** Returns whether the calling thread runs a scheduled method or one of its items. */
 	public static boolean isInScheduledWork() {
-		return TaskCall.current() != null || isOnOwnThread();
-	}
-
-	private static boolean isOnOwnThread() {
-		return Thread.currentThread().getName().startsWith(JobHost.THREADS);
+		return TaskCall.current() != null || JobThreads.isCurrent();
 	}
 
 	/**
@@ -245,23 +296,30 @@ public final class JobCoordinator
 	 * therefore lock items under names that no annotation declares.
 	 */
 	public boolean mayHaveItems() {
-		return this.host.beans() instanceof ConfigurableListableBeanFactory beans
-				&& this.host.decorator().beansWithTasks().anyMatch(usersOfJobs(beans)::contains);
+		return this.decorator.beansWithTasks().anyMatch(usersOfJobs(this.beans)::contains);
 	}
 
-	/** Returns the names of the beans that depend on {@link Jobs}. */
+	/**
+	 * Returns the names of the beans that depend on {@link Jobs}, directly or through a
+	 * wrapper of the application.
+	 */
 	public static Set<String> usersOfJobs(ConfigurableListableBeanFactory beans) {
-		return Stream.of(beans.getBeanNamesForType(Jobs.class, false, false))
-			.flatMap((name) -> Stream.of(beans.getDependentBeans(name)))
-			.collect(Collectors.toSet());
+		Set<String> users = new HashSet<>();
+		addUsers(JOBS_BEAN_NAME, beans, users);
+		return users;
+	}
+
+	private static void addUsers(String jobs, ConfigurableListableBeanFactory beans, Set<String> users) {
+		for (String user : beans.getDependentBeans(jobs)) {
+			if (users.add(user) && beans.getSingleton(user) instanceof Jobs) {
+				addUsers(user, beans, users);
+			}
+		}
 	}
 
 	/** Tells a listener about all jobs, including those that are already known. */
 	public void addListener(JobListener listener) {
-		synchronized (this.registry) {
-			this.host.listeners().add(listener);
-			this.registry.enabled().forEach((poller) -> listener.added(poller.job().name()));
-		}
+		this.registry.addListener(listener);
 	}
 
 	/** Returns what this instance knows about the jobs, in the order of their names. */
@@ -280,15 +338,16 @@ public final class JobCoordinator
 	 */
 	public CompletableFuture<List<JobStatus>> readStatus() {
 		List<JobPoller> jobs = this.registry.enabled();
-		return this.host.store().together(() -> Futures.all(jobs, JobPoller::readStatus));
+		return this.store.get().together(() -> Futures.all(jobs, JobPoller::readStatus));
 	}
 
 	public CompletableFuture<JobStatus> readStatus(String name) {
 		return this.registry.find(name).readStatus();
 	}
 
-	public JobHost host() {
-		return this.host;
+	/** Describes the waits of jobs that last long, for the health details. */
+	public List<String> describeLongWaits() {
+		return this.longWaits.describe();
 	}
 
 	public JobRegistry registry() {
@@ -297,9 +356,11 @@ public final class JobCoordinator
 
 	@Override
 	public void start() {
-		this.running = true;
-		this.host.setStopped(false);
-		this.registry.enabled().forEach(JobPoller::restart);
+		if (this.application.isStopped()) {
+			this.application.setStopped(false);
+			this.registry.enabled().forEach(JobPoller::restart);
+		}
+		this.longWaits.start();
 	}
 
 	/**
@@ -308,13 +369,20 @@ public final class JobCoordinator
 	 */
 	@Override
 	public void stop() {
-		this.running = false;
-		this.host.setStopped(true);
+		this.application.setStopped(true);
+		this.longWaits.stop();
+	}
+
+	@Override
+	@SuppressWarnings("FutureReturnValueIgnored")
+	public void stop(Runnable callback) {
+		stop();
+		this.stopDelay.get().whenComplete((done, failure) -> callback.run());
 	}
 
 	@Override
 	public boolean isRunning() {
-		return this.running;
+		return this.longWaits.isRunning();
 	}
 
 	@Override

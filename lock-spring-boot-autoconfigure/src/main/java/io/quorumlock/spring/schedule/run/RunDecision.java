@@ -9,17 +9,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 
 import io.quorumlock.LockException;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.ScheduledRun;
-import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.SkipLog;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.timing.DueRun;
@@ -45,7 +46,7 @@ public final class RunDecision {
 	/** A delay that outlasts an ordinary restart or failover of the store. */
 	private static final Duration LONG_DELAY = Duration.ofMinutes(1);
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
 
 	private final JobPoller poller;
 
@@ -59,8 +60,8 @@ public final class RunDecision {
 	/** The answers to {@link #askAhead}, if that was called. */
 	private volatile @Nullable CompletableFuture<Obstacles> obstacles;
 
-	public RunDecision(JobHost host, JobPoller poller, CallReason reason) {
-		this.host = host;
+	public RunDecision(Supplier<JobStore> store, JobPoller poller, CallReason reason) {
+		this.store = store;
 		this.poller = poller;
 		this.job = poller.job();
 		this.reason = reason;
@@ -109,7 +110,7 @@ public final class RunDecision {
 			this.poller.on(PollEvent.CALL_DECIDED);
 			return true;
 		}
-		if (found.isRecovering() || this.host.store().grantsShortLeases()) {
+		if (found.isRecovering() || this.store.get().grantsShortLeases()) {
 			SkipLog.skipped(this.job, "the store or this instance has just started, so the run is postponed");
 			this.poller.on(PollEvent.CALL_REFUSED);
 			return true;
@@ -126,7 +127,7 @@ public final class RunDecision {
 	}
 
 	private CompletableFuture<Obstacles> ask() {
-		return this.host.store()
+		return this.store.get()
 			.together(() -> this.job.origin().isRecovering().thenCombine(this.job.pauses().refresh(), Obstacles::new));
 	}
 
@@ -220,7 +221,7 @@ public final class RunDecision {
 	 * soon.
 	 */
 	private boolean isOtherRunner(String holder) {
-		return !holder.equals(this.host.store().instance())
+		return !holder.equals(this.store.get().instance())
 				&& this.job.view().history().runs().stream().anyMatch((run) -> run.isOf(holder));
 	}
 

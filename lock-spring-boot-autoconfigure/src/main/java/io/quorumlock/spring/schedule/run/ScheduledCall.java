@@ -8,13 +8,15 @@ import java.util.function.Supplier;
 import io.quorumlock.Lease;
 import io.quorumlock.LockException;
 import io.quorumlock.LockName;
+import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.CallFilter;
-import io.quorumlock.spring.schedule.polling.JobHost;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
+import io.quorumlock.spring.schedule.polling.JobThreads;
 import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.polling.SkipLog;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
@@ -23,6 +25,7 @@ import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +54,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScheduledCall {
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
+
+	private final TimeSource time;
+
+	private final ApplicationState application;
 
 	private final JobPoller poller;
 
@@ -78,14 +85,17 @@ public final class ScheduledCall {
 	 * @param taskCall the scheduler's call, or {@code null} if a publisher is subscribed
 	 * to on another thread
 	 */
-	ScheduledCall(JobHost host, JobPoller poller, JobDefinition scheduled, @Nullable TaskCall taskCall) {
-		this.host = host;
+	ScheduledCall(Supplier<JobStore> store, TimeSource time, ApplicationState application, JobPoller poller,
+			JobDefinition scheduled, @Nullable TaskCall taskCall) {
+		this.store = store;
+		this.time = time;
+		this.application = application;
 		this.poller = poller;
 		this.job = poller.job();
 		this.scheduled = scheduled;
 		this.taskCall = taskCall;
 		this.reason = (taskCall != null) ? taskCall.reason() : CallReason.TICK;
-		this.decision = new RunDecision(host, poller, this.reason);
+		this.decision = new RunDecision(store, poller, this.reason);
 		if (taskCall != null && this.reason == CallReason.OPERATOR) {
 			taskCall.onEnd(this::report);
 		}
@@ -95,7 +105,7 @@ public final class ScheduledCall {
 	public @Nullable Duration waitTime() {
 		return switch (this.reason) {
 			case TICK -> Duration.ZERO;
-			case CATCH_UP -> this.host.store().catchUpWait();
+			case CATCH_UP -> this.store.get().catchUpWait();
 			case OPERATOR -> null;
 		};
 	}
@@ -169,7 +179,7 @@ public final class ScheduledCall {
 		}
 		catch (IllegalStateException ex) {
 			// A scheduler may begin a queued call while the lock manager is being closed
-			if (this.host.isEnding()) {
+			if (this.application.isEnding()) {
 				return null;
 			}
 			throw ex;
@@ -205,7 +215,7 @@ public final class ScheduledCall {
 			acquisition.run();
 		}
 		else {
-			this.host.time().start(JobHost.THREADS, acquisition);
+			JobThreads.start(this.time, acquisition);
 		}
 		return result;
 	}
@@ -221,7 +231,7 @@ public final class ScheduledCall {
 		JobView view = this.job.viewUnder(acquired.fencingToken());
 		if (view == null) {
 			Futures.await(this.job.origin().register());
-			JobView read = Futures.await(this.host.store().together(() -> {
+			JobView read = Futures.await(this.store.get().together(() -> {
 				this.decision.askAhead();
 				return repository.read();
 			}));
@@ -240,7 +250,8 @@ public final class ScheduledCall {
 		if (!isRetry) {
 			this.decision.logIfCatchUp(due, timing);
 		}
-		this.lease = new ScheduledLease(acquired, this.poller, this.host, repository, view.settled(), due);
+		this.lease = new ScheduledLease(acquired, this.poller, this.time, this.application, repository, view.settled(),
+				due);
 		return this.lease;
 	}
 

@@ -14,7 +14,7 @@ import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.job.internal.RunScope;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.spring.method.call.ForwardingLease;
-import io.quorumlock.spring.schedule.polling.JobHost;
+import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.polling.PollEvent;
@@ -24,6 +24,7 @@ import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.DueRun;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -47,7 +48,9 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 
 	private final JobPoller poller;
 
-	private final JobHost host;
+	private final TimeSource time;
+
+	private final ApplicationState application;
 
 	private final RunRepository repository;
 
@@ -67,18 +70,20 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	private @Nullable RunScope scope;
 
 	/** Begins the run, and adds it to the history. */
-	ScheduledLease(Lease lease, JobPoller poller, JobHost host, RunRepository repository, JobView view, DueRun due) {
+	ScheduledLease(Lease lease, JobPoller poller, TimeSource time, ApplicationState application,
+			RunRepository repository, JobView view, DueRun due) {
 		super(lease);
 		this.lease = lease;
 		this.poller = poller;
-		this.host = host;
+		this.time = time;
+		this.application = application;
 		this.repository = repository;
 		this.due = due;
 		Instant now = poller.job().now();
-		this.started = new SavedRun(due.run().dueAt(), now, now, view.succeededAt(), host.store().instance());
+		this.started = repository.newRun(due.run().dueAt(), now, view);
 		poller.job().sawAsHolder(view.with(due.begin(view.history(), this.started)), fencingToken());
 		if (due.skipped() != null) {
-			host.ended(poller.job(), HistoryEntry.Outcome.SKIPPED, Duration.ZERO);
+			poller.job().announceEnd(HistoryEntry.Outcome.SKIPPED, Duration.ZERO);
 		}
 		// The method does not wait for this save, because the end of the run saves the
 		// history again
@@ -103,7 +108,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	@Override
 	public void failed(Throwable failure) {
 		this.failure = failure;
-		this.outcome = this.host.isEnding() ? HistoryEntry.Outcome.CUT_SHORT : HistoryEntry.Outcome.FAILED;
+		this.outcome = this.application.isEnding() ? HistoryEntry.Outcome.CUT_SHORT : HistoryEntry.Outcome.FAILED;
 	}
 
 	boolean hasFailed() {
@@ -186,7 +191,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 			view = view.with(run);
 		}
 		job.sawAsHolder(view, fencingToken());
-		this.host.ended(job, how, Duration.between(this.started.startedAt(), now).abs());
+		job.announceEnd(how, Duration.between(this.started.startedAt(), now).abs());
 		return save(run, () -> true);
 	}
 
@@ -198,16 +203,13 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	private RepeatedSave save(@Nullable SavedRun run, BooleanSupplier isNeeded) {
 		JobState job = this.poller.job();
 		job.beginSaving();
-		RepeatedSave save = RepeatedSave.start(this.lease, this.host.time(), () -> {
+		RepeatedSave save = RepeatedSave.start(this.lease, this.time, () -> {
 			JobView view = job.viewUnder(fencingToken());
 			if (view == null || !isNeeded.getAsBoolean()) {
 				return CompletableFuture.completedFuture(null);
 			}
 			SavedRun.Last last = view.last();
-			return this.host.store()
-				.together(() -> (run == null || last == null)
-						? CompletableFuture.allOf(this.repository.save(view.history())) : CompletableFuture
-							.allOf(this.repository.save(last.run()), this.repository.save(view.history())));
+			return this.repository.saveTogether((run != null && last != null) ? last.run() : null, view.history());
 		});
 		save.saved().whenComplete((done, failure) -> job.endSaving());
 		return save;

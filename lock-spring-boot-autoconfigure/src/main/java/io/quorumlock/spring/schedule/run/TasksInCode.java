@@ -8,18 +8,21 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.schedule.polling.JobHost;
+import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.schedule.timing.TaskSchedules;
+import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,7 +39,11 @@ final class TasksInCode {
 
 	private static final Logger logger = LoggerFactory.getLogger(TasksInCode.class);
 
-	private final JobHost host;
+	private final Supplier<JobStore> store;
+
+	private final TimeSource time;
+
+	private final ApplicationState application;
 
 	private final JobRegistry registry;
 
@@ -48,8 +55,11 @@ final class TasksInCode {
 	/** The methods that cannot be jobs, and therefore run on every instance. */
 	private final Set<String> everywhere = ConcurrentHashMap.newKeySet();
 
-	TasksInCode(JobHost host, JobRegistry registry, JobDefinitionReader reader) {
-		this.host = host;
+	TasksInCode(Supplier<JobStore> store, TimeSource time, ApplicationState application, JobRegistry registry,
+			JobDefinitionReader reader) {
+		this.store = store;
+		this.time = time;
+		this.application = application;
 		this.registry = registry;
 		this.reader = reader;
 	}
@@ -61,7 +71,7 @@ final class TasksInCode {
 	 */
 	@Nullable ScheduledCall claim(TaskCall taskCall, MethodCall call, @Nullable LockName lock) {
 		Method method = AopUtils.getMostSpecificMethod(call.method(), call.targetClass());
-		Schedule schedule = TaskSchedules.ofCall(taskCall.handle(), taskCall.handle().timing().now(this.host.time()));
+		Schedule schedule = TaskSchedules.ofCall(taskCall.handle(), taskCall.handle().timing().now(this.time));
 		JobDefinition job = this.reader.inCode(call.targetClass(), method, schedule);
 		Object target = Objects.requireNonNullElse(call.invocation().getThis(), call.targetClass());
 		// A method with parameters or keys is no job, because its calls may be different
@@ -76,7 +86,7 @@ final class TasksInCode {
 		poller.job().origin().calledFrom(taskCall.handle());
 		Steps steps = taskCall.attachment(this, Steps.class, () -> new Steps(new ArrayList<>()));
 		return taskCall.attachment(poller, ScheduledCall.class,
-				() -> steps.add(new ScheduledCall(this.host, poller, job, taskCall)));
+				() -> steps.add(new ScheduledCall(this.store, this.time, this.application, poller, job, taskCall)));
 	}
 
 	/**

@@ -21,7 +21,6 @@ import java.util.stream.Stream;
 import io.quorumlock.spring.boot.BootVersion;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
@@ -33,7 +32,7 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
  * task is then marked with a {@link TaskCall}, and the library can submit extra calls to
  * the same scheduler. No bean is replaced. Thread-safe.
  */
-public final class TaskSchedulerDecorator implements SmartInitializingSingleton {
+public final class TaskSchedulerDecorator {
 
 	private static final String CONFIGURER = "lockSchedulingConfigurer";
 
@@ -54,12 +53,12 @@ public final class TaskSchedulerDecorator implements SmartInitializingSingleton 
 	}
 
 	/**
-	 * Registers the configurer that wraps the scheduler. Spring applies unordered
-	 * configurers in the order of their registration, so registering it this late keeps
-	 * other configurers from replacing the scheduler afterwards.
+	 * Registers the configurer that wraps the scheduler, once all singletons exist.
+	 * Spring applies unordered configurers in the order of their registration, so
+	 * registering it this late keeps other configurers from replacing the scheduler
+	 * afterwards.
 	 */
-	@Override
-	public void afterSingletonsInstantiated() {
+	public void install() {
 		if (BootVersion.isScheduling(this.beans)) {
 			this.beans.registerSingleton(CONFIGURER, (SchedulingConfigurer) this::wrap);
 			this.owners.onCreated((owner) -> tasksChanged(owner, true));

@@ -161,8 +161,8 @@ class JobPollerTests {
 	}
 
 	private JobRegistry registry(JobStore store) {
-		return new JobRegistry(
-				new JobHost(this.beans, () -> store, this.time, this.decorator, () -> false, (role) -> null));
+		return new JobRegistry(new JobFactory(this.beans, this.decorator, () -> store, this.time,
+				new ApplicationState(() -> false), (role) -> null), this.beans, this.decorator);
 	}
 
 	private JobPoller add(JobDefinition job, String bean) throws NoSuchMethodException {

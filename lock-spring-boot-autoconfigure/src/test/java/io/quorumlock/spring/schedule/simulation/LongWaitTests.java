@@ -8,6 +8,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.LeadershipGranted;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.waits.LongWaits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LongWaitTests extends AbstractScenarioTests {
 
+	private static final String OF_JOBS = JobCoordinator.BEAN_NAME;
+
 	@Test
 	void roleAndCatchUpWaitForReadiness() {
 		Instance instance = this.deployment.create(List.of(ReportsOfLeader.class));
@@ -34,7 +37,7 @@ class LongWaitTests extends AbstractScenarioTests {
 		assertThat(warnings(instance)).isEmpty();
 		this.deployment.runFor(minutes(2));
 		assertReported(instance, LongWaits.OF_ROLES, "' waits for the application to become ready");
-		assertReported(instance, LongWaits.OF_JOBS, "The catch-up of missed runs waits for the application");
+		assertReported(instance, OF_JOBS, "The catch-up of missed runs waits for the application");
 		instance.run(() -> AvailabilityChangeEvent.publish(instance.context(), ReadinessState.ACCEPTING_TRAFFIC));
 		assertThat(shown(instance, LongWaits.OF_ROLES)).isEmpty();
 	}
@@ -66,9 +69,9 @@ class LongWaitTests extends AbstractScenarioTests {
 		Instance instance = this.deployment.create(List.of(jobs, OtherTask.class));
 		instance.call(instance::boot);
 		this.deployment.runTo("08:12");
-		assertReported(instance, LongWaits.OF_JOBS, "The running tasks are [" + OtherTask.class.getName() + ".other]");
+		assertReported(instance, OF_JOBS, "The running tasks are [" + OtherTask.class.getName() + ".other]");
 		this.deployment.runTo("08:15");
-		assertThat(shown(instance, LongWaits.OF_JOBS)).isEmpty();
+		assertThat(shown(instance, OF_JOBS)).isEmpty();
 	}
 
 	@Test
@@ -76,7 +79,7 @@ class LongWaitTests extends AbstractScenarioTests {
 		Instance instance = this.deployment.start(Reports.class, "lock.lease-time=1h");
 		instance.call(() -> instance.bean(LockManager.class).acquire(LeaseRequest.of("report")));
 		this.deployment.runTo("08:12");
-		assertReported(instance, LongWaits.OF_JOBS, "Instance pod-0 holds that lock");
+		assertReported(instance, OF_JOBS, "Instance pod-0 holds that lock");
 	}
 
 	@Test
@@ -85,7 +88,7 @@ class LongWaitTests extends AbstractScenarioTests {
 		Instance holder = instances.get(0);
 		holder.call(() -> holder.bean(LockManager.class).acquire(LeaseRequest.of("report")));
 		this.deployment.runTo("08:12");
-		assertReported(instances.get(1), LongWaits.OF_JOBS, "Instance pod-0 holds that lock");
+		assertReported(instances.get(1), OF_JOBS, "Instance pod-0 holds that lock");
 	}
 
 	/** The instance dies in its run, or with the lock but before it has saved a run. */
@@ -104,7 +107,7 @@ class LongWaitTests extends AbstractScenarioTests {
 		killed.kill();
 		Instance successor = this.deployment.start(Reports.class, "lock.lease-time=2m");
 		this.deployment.runTo("08:11:20");
-		assertThat(shown(successor, LongWaits.OF_JOBS)).isEmpty();
+		assertThat(shown(successor, OF_JOBS)).isEmpty();
 		assertThat(this.deployment.runUntilNext("report").instance()).isSameAs(successor);
 		assertThat(warnings(successor)).isEmpty();
 	}
@@ -116,7 +119,7 @@ class LongWaitTests extends AbstractScenarioTests {
 		this.deployment.runTo("08:19");
 		assertThat(warnings(instance)).isEmpty();
 		this.deployment.runTo("08:22");
-		assertReported(instance, LongWaits.OF_JOBS, "waits for its previous run to end");
+		assertReported(instance, OF_JOBS, "waits for its previous run to end");
 	}
 
 	@Test
@@ -136,7 +139,8 @@ class LongWaitTests extends AbstractScenarioTests {
 	}
 
 	private static List<String> shown(Instance instance, String bean) {
-		return instance.call(() -> LongWaits.describe(instance.context(), bean));
+		return instance.call(() -> bean.equals(OF_JOBS) ? instance.bean(JobCoordinator.class).describeLongWaits()
+				: LongWaits.describe(instance.context(), bean));
 	}
 
 	private static List<String> warnings(Instance instance) {

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -52,6 +53,8 @@ class TaskSchedulesTests {
 	private static List<Schedule> schedulesOf(Method method) {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			context.register(TaskOwners.class, TaskSchedulerDecorator.class);
+			context.registerBean(SmartInitializingSingleton.class,
+					() -> context.getBean(TaskSchedulerDecorator.class)::install);
 			context.registerBean("reports", Reports.class);
 			context.refresh();
 			return context.getBean(TaskSchedulerDecorator.class)

@@ -1,0 +1,31 @@
+package io.quorumlock.spring.schedule.polling;
+
+import io.quorumlock.spring.time.TimeSource;
+import org.jspecify.annotations.Nullable;
+
+/** The threads that the library starts for jobs, such as those that run items. */
+public final class JobThreads {
+
+	private static final ThreadLocal<@Nullable Boolean> IS_JOB_THREAD = new ThreadLocal<>();
+
+	private JobThreads() {
+	}
+
+	public static void start(TimeSource time, Runnable work) {
+		time.start("lock-job-", () -> {
+			IS_JOB_THREAD.set(true);
+			try {
+				work.run();
+			}
+			finally {
+				IS_JOB_THREAD.remove();
+			}
+		});
+	}
+
+	/** Returns whether the calling thread is one of these threads. */
+	public static boolean isCurrent() {
+		return IS_JOB_THREAD.get() != null;
+	}
+
+}
