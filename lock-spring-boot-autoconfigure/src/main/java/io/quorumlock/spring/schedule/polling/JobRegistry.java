@@ -51,8 +51,8 @@ public final class JobRegistry {
 	/** The methods that cannot be jobs, because more than one object may have them. */
 	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
 
-	/** How the scheduled methods were declared, by class and method name. */
-	private final Map<String, Declaration> declarations = new ConcurrentHashMap<>();
+	/** How the scheduled methods were declared, by {@link TaskOwner#key}. */
+	private final Map<List<String>, Declaration> declarations = new ConcurrentHashMap<>();
 
 	/** The names of the jobs that have ever been enabled. */
 	private final Set<String> announced = new HashSet<>();
@@ -77,11 +77,11 @@ public final class JobRegistry {
 		if (!isPrototype && former == null && !this.ambiguous.contains(job.method())) {
 			requireUniqueName(job, method.method());
 			Declaration declaration = new Declaration(job, lock, method);
-			this.declarations.put(job.method(), declaration);
+			this.declarations.put(TaskOwner.key(method.bean(), method.method()), declaration);
 			return put(declaration);
 		}
 		this.ambiguous.add(job.method());
-		this.declarations.remove(job.method());
+		this.declarations.values().removeIf((each) -> each.job().method().equals(job.method()));
 		close(this.jobs.remove(job.method()));
 		if (job.isEnabled()) {
 			logger.warn(
@@ -134,11 +134,7 @@ public final class JobRegistry {
 	}
 
 	private @Nullable Declaration declarationOf(TaskOwner owner) {
-		return this.declarations.values()
-			.stream()
-			.filter((each) -> owner.is(each.method().bean(), each.method().method()))
-			.findFirst()
-			.orElse(null);
+		return this.declarations.get(TaskOwner.key(owner.bean(), owner.method()));
 	}
 
 	private static void close(@Nullable JobPoller removed) {

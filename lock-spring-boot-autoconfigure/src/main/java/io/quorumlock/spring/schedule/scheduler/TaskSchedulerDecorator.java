@@ -40,8 +40,8 @@ public final class TaskSchedulerDecorator {
 
 	private final TaskOwners owners;
 
-	/** The schedules of annotated methods, by the name of their bean. */
-	private final Map<String, List<TaskHandle>> handles = new ConcurrentHashMap<>();
+	/** The schedules of annotated methods, by {@link TaskOwner#key}. */
+	private final Map<List<String>, List<TaskHandle>> handles = new ConcurrentHashMap<>();
 
 	private final List<Consumer<TaskCall>> listeners = new CopyOnWriteArrayList<>();
 
@@ -107,9 +107,9 @@ public final class TaskSchedulerDecorator {
 	 * Returns the repeating slots of a method that are not cancelled, the oldest first.
 	 */
 	public List<TaskHandle> handles(String bean, Method method) {
-		return this.handles.getOrDefault(bean, List.of())
+		return this.handles.getOrDefault(TaskOwner.key(bean, method), List.of())
 			.stream()
-			.filter((handle) -> Objects.requireNonNull(handle.owner()).is(bean, method) && handle.isRepeating())
+			.filter(TaskHandle::isRepeating)
 			.toList();
 	}
 
@@ -132,7 +132,7 @@ public final class TaskSchedulerDecorator {
 		// The slots of a prototype are not kept, because each of its instances adds more,
 		// and its methods are never jobs
 		if (owner != null && !(this.beans.containsBean(owner.bean()) && this.beans.isPrototype(owner.bean()))) {
-			this.handles.merge(owner.bean(), List.of(handle), (former,
+			this.handles.merge(TaskOwner.key(owner.bean(), owner.method()), List.of(handle), (former,
 					added) -> Stream.concat(former.stream().filter(TaskHandle::isRepeating), added.stream()).toList());
 			tasksChanged(owner, false);
 		}
