@@ -27,7 +27,6 @@ import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
@@ -157,8 +156,8 @@ public final class ItemJobs {
 	 */
 	private void begin(ItemJob job, TaskCall taskCall) {
 		JobPoller poller = job.poller();
-		RunResult result = poller.operator().begin(taskCall.reason());
-		if (result == null) {
+		RunResult result = RunResult.of(poller.job(), taskCall.reason());
+		if (!poller.operator().begin(taskCall.reason(), result)) {
 			taskCall.skip();
 			poller.on(PollEvent.CALL_REFUSED);
 			return;
@@ -168,7 +167,7 @@ public final class ItemJobs {
 			poller.on(PollEvent.ITEM_CALL_ENDED);
 		});
 		RoundCall call = call(job, taskCall);
-		if (taskCall.reason() == CallReason.OPERATOR) {
+		if (result != null) {
 			call.reportTo(result);
 		}
 		taskCall.onEnd((failure) -> {
@@ -189,8 +188,8 @@ public final class ItemJobs {
 			logger.atWarn()
 				.addKeyValue("job", job.poller().job().name())
 				.log("{} has @JobName and no lock, but has returned without calling forEach(). Unless it only had no "
-						+ "items, it runs on every instance and ignores pauses. " + "Add @DistributedLock(\"{}\")",
-						method, job.poller().job().definition().explicitName());
+						+ "items, it runs on every instance and ignores pauses. Add @DistributedLock(\"{}\")", method,
+						job.poller().job().definition().explicitName());
 		}
 	}
 

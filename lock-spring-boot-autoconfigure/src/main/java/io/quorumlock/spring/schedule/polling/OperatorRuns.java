@@ -86,15 +86,17 @@ public final class OperatorRuns {
 	 * {@linkplain JobState#begin Marks the job as busy} for a call. If an operator's call
 	 * finds the job busy, those who wait for it get the result of the call that is
 	 * submitted in its place.
-	 * @return where the call has to report its result, or {@code null} if the job is busy
+	 * @param result where an operator's call reports its result, or {@code null} for any
+	 * other call
+	 * @return {@code false} if the job is busy
 	 */
-	public synchronized @Nullable RunResult begin(CallReason reason) {
-		RunResult result = this.job.begin(reason) ? new RunResult(this.job.name()) : null;
-		if (reason == CallReason.OPERATOR) {
-			this.submitted.forEach((each) -> each.follow((result != null) ? result : this.next));
+	public synchronized boolean begin(CallReason reason, @Nullable RunResult result) {
+		boolean hasBegun = this.job.begin(reason);
+		if (result != null) {
+			this.submitted.forEach((each) -> each.follow(hasBegun ? result : this.next));
 			this.submitted.clear();
 		}
-		return result;
+		return hasBegun;
 	}
 
 	/** Marks the job as idle, and submits the run that was asked for meanwhile. */

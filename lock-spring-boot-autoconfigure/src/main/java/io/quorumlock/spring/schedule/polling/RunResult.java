@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.spring.schedule.scheduler.CallReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +23,11 @@ public final class RunResult {
 
 	RunResult(String job) {
 		this.job = job;
+	}
+
+	/** Returns the result for an operator's call, or {@code null} for any other call. */
+	public static @Nullable RunResult of(JobState job, CallReason reason) {
+		return (reason == CallReason.OPERATOR) ? new RunResult(job.name()) : null;
 	}
 
 	/** Reports the end of the run, with its exception if it has failed. */
@@ -42,9 +48,9 @@ public final class RunResult {
 		failed(new IllegalStateException("Job " + this.job + " has not run, because " + reason));
 	}
 
-	/** Takes the result of another run, which stands in for this one. */
+	/** Takes the result of another run, which takes the place of this one. */
 	@SuppressWarnings("FutureReturnValueIgnored")
-	public void follow(RunResult other) {
+	void follow(RunResult other) {
 		other.result.whenComplete(this::ended);
 	}
 

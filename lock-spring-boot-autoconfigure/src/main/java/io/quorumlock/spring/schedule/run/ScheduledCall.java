@@ -72,12 +72,12 @@ public final class ScheduledCall {
 
 	private final RunDecision decision;
 
+	/** Where the outcome goes, if an operator has asked for the run. */
+	private final @Nullable RunResult result;
+
 	private volatile boolean attempted;
 
 	private volatile @Nullable ScheduledLease lease;
-
-	/** Where the outcome goes, once the call has found the job idle. */
-	private volatile @Nullable RunResult result;
 
 	/**
 	 * Creates a call.
@@ -96,8 +96,10 @@ public final class ScheduledCall {
 		this.taskCall = taskCall;
 		this.reason = (taskCall != null) ? taskCall.reason() : CallReason.TICK;
 		this.decision = new RunDecision(store, poller, this.reason);
-		if (taskCall != null && this.reason == CallReason.OPERATOR) {
-			taskCall.onEnd(this::report);
+		RunResult outcome = RunResult.of(this.job, this.reason);
+		this.result = outcome;
+		if (taskCall != null && outcome != null) {
+			taskCall.onEnd((thrown) -> report(outcome, thrown));
 		}
 	}
 
@@ -146,18 +148,11 @@ public final class ScheduledCall {
 		}
 		this.job.runsUnder(lock);
 		this.poller.begin();
-		RunResult begun = this.poller.operator().begin(this.reason);
-		if (begun == null) {
+		if (!this.poller.operator().begin(this.reason, this.result)) {
 			SkipLog.skipped(this.job, "it is still running on this instance");
 			return null;
 		}
-		RunResult first = this.result;
-		if (first == null) {
-			this.result = begun;
-		}
-		else {
-			begun.follow(first);
-		}
+
 		Lease acquired = null;
 		ScheduledLease started = null;
 		try {
@@ -174,7 +169,10 @@ public final class ScheduledCall {
 		}
 		catch (LockException ex) {
 			this.decision.refused(ex);
-			begun.failed(ex);
+			// After a refused retry, the operator gets the failure of the run
+			if (this.result != null && failed == null) {
+				this.result.failed(ex);
+			}
 			return null;
 		}
 		catch (IllegalStateException ex) {
@@ -259,13 +257,10 @@ public final class ScheduledCall {
 	 * Reports the outcome of the last attempt, when the scheduler's call has ended. The
 	 * work of an asynchronous method may end later.
 	 */
-	private void report(@Nullable Throwable thrown) {
-		RunResult outcome = this.result;
+	private void report(RunResult outcome, @Nullable Throwable thrown) {
 		ScheduledLease last = this.lease;
 		String role = this.job.declaredLock().role();
-		if (outcome == null) {
-			return;
-		}
+
 		if (last != null) {
 			last.whenEnded((failure) -> outcome.ended(last.run(), (thrown != null) ? thrown : failure));
 		}
