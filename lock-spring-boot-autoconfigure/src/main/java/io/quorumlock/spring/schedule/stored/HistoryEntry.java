@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import io.quorumlock.node.LineCodec;
 import io.quorumlock.spring.time.Futures;
@@ -21,6 +22,9 @@ import org.springframework.util.ClassUtils;
  * One run in the history of a job, as the endpoint and the console show it. For a job
  * with items, an entry describes a round. The scheduled time and the start together
  * identify the run.
+ * <p>
+ * The instance and the error are shortened and masked once, when they enter an entry. The
+ * canonical constructor only serves for copies, and takes them as they are.
  *
  * @param dueAt the scheduled time of the run
  * @param duration how long the run took, or {@code null} if its end is not known
@@ -52,20 +56,26 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 	 */
 	private static final int MAX_WRAPPER_BYTES = 70;
 
+	private static final Pattern CONTROL = Pattern.compile("[\\p{C}\\p{Zl}\\p{Zp}]");
+
 	public HistoryEntry {
 		dueAt = dueAt.truncatedTo(ChronoUnit.MILLIS);
 		startedAt = startedAt.truncatedTo(ChronoUnit.MILLIS);
-		instance = firstLine(instance, MAX_INSTANCE_BYTES);
-		error = (error != null && !error.isBlank()) ? errorLine(error) : null;
+
 	}
 
+	/**
+	 * Creates an entry from any strings, which it shortens and whose passwords it masks.
+	 */
 	public HistoryEntry(Instant dueAt, Instant startedAt, String instance, @Nullable Duration duration, Outcome outcome,
 			@Nullable String error) {
-		this(dueAt, startedAt, instance, duration, outcome, error, null);
+		this(dueAt, startedAt, firstLine(instance, MAX_INSTANCE_BYTES), duration, outcome, errorLineOrNull(error),
+				null);
 	}
 
 	public static HistoryEntry begun(SavedRun run, @Nullable Instant missedSince) {
-		return new HistoryEntry(run.dueAt(), run.startedAt(), run.instance(), null, Outcome.RUNNING, null, missedSince);
+		return new HistoryEntry(run.dueAt(), run.startedAt(), firstLine(run.instance(), MAX_INSTANCE_BYTES), null,
+				Outcome.RUNNING, null, missedSince);
 	}
 
 	/**
@@ -73,12 +83,8 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 	 * Control characters are replaced by question marks.
 	 */
 	public static String firstLine(String text, int maxBytes) {
-		CharBuffer line = CharBuffer.wrap(text.lines()
-			.filter((each) -> !each.isBlank())
-			.findFirst()
-			.orElse("")
-			.replaceAll("[\\p{C}\\p{Zl}\\p{Zp}]", "?")
-			.strip());
+		String first = text.lines().filter((each) -> !each.isBlank()).findFirst().orElse("");
+		CharBuffer line = CharBuffer.wrap(CONTROL.matcher(first).replaceAll("?").strip());
 		// The encoder stops before the first character that does not fit
 		StandardCharsets.UTF_8.newEncoder().encode(line, ByteBuffer.allocate(maxBytes), true);
 		return line.flip().toString().strip();
@@ -90,6 +96,10 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 	 */
 	static String errorLine(String error) {
 		return firstLine(PasswordMasker.mask(firstLine(error, MAX_SEARCHED_BYTES)), MAX_ERROR_BYTES);
+	}
+
+	private static @Nullable String errorLineOrNull(@Nullable String error) {
+		return (error != null && !error.isBlank()) ? errorLine(error) : null;
 	}
 
 	/** Describes an exception and its root cause in one line, without passwords. */
@@ -168,7 +178,7 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 	HistoryEntry ended(@Nullable Instant at, Outcome how, @Nullable String why) {
 		return new HistoryEntry(this.dueAt, this.startedAt, this.instance,
 				(at != null) ? Duration.ofMillis(Math.max(0, Duration.between(this.startedAt, at).toMillis())) : null,
-				how, why, this.missedSince);
+				how, Objects.equals(why, this.error) ? why : errorLineOrNull(why), this.missedSince);
 	}
 
 	/** The outcome of a run. */

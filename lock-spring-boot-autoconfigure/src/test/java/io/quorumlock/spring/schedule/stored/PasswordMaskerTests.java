@@ -63,6 +63,14 @@ class PasswordMaskerTests {
 		assertThat(entry.error()).isEqualTo("redis://******@host");
 	}
 
+	@Test
+	void errorIsMaskedWhenARunEndsWithIt() {
+		HistoryEntry begun = HistoryEntry
+			.begun(new SavedRun(Instant.EPOCH, Instant.EPOCH, Instant.EPOCH, null, "pod-1"), null);
+		assertThat(begun.ended(null, HistoryEntry.Outcome.FAILED, "redis://ann:p1anted@host\nsecond line").error())
+			.isEqualTo("redis://******@host");
+	}
+
 	/** The message may be cut anywhere, and both an exception and its cause are shown. */
 	@Test
 	void noPartOfAPasswordIsDescribed() {
