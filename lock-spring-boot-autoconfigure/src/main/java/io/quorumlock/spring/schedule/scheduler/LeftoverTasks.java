@@ -2,8 +2,9 @@ package io.quorumlock.spring.schedule.scheduler;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /**
@@ -20,10 +21,10 @@ final class LeftoverTasks {
 	/** The latest object of each bean whose tasks call a proxy. */
 	private final Map<String, Proxied> proxied = new ConcurrentHashMap<>();
 
-	private final ListableBeanFactory beans;
+	private final Supplier<Stream<ScheduledAnnotationBeanPostProcessor>> processors;
 
-	LeftoverTasks(ListableBeanFactory beans) {
-		this.beans = beans;
+	LeftoverTasks(Supplier<Stream<ScheduledAnnotationBeanPostProcessor>> processors) {
+		this.processors = processors;
 	}
 
 	void created(String bean, Object target, Object exposed) {
@@ -33,7 +34,7 @@ final class LeftoverTasks {
 	}
 
 	boolean isKnown(Object target) {
-		return this.proxied.values().stream().anyMatch((each) -> each.target() == target);
+		return !this.proxied.isEmpty() && this.proxied.values().stream().anyMatch((each) -> each.target() == target);
 	}
 
 	void destroyed(Object target) {
@@ -44,9 +45,7 @@ final class LeftoverTasks {
 	void cancel(String bean) {
 		Proxied former = this.proxied.remove(bean);
 		if (former != null && former.isDestroyed()) {
-			this.beans.getBeansOfType(ScheduledAnnotationBeanPostProcessor.class, false, false)
-				.values()
-				.forEach((processor) -> processor.postProcessBeforeDestruction(former.proxy(), bean));
+			this.processors.get().forEach((processor) -> processor.postProcessBeforeDestruction(former.proxy(), bean));
 		}
 	}
 

@@ -74,15 +74,10 @@ public final class TaskHandle {
 
 	/**
 	 * Returns whether two tasks are objects of the same class, as tasks are that a loop
-	 * has registered. It compares their descriptions, because Spring wraps each task and
-	 * only passes on its {@code toString()}.
+	 * has registered.
 	 */
 	public boolean hasSameCode(TaskHandle other) {
-		return code().equals(other.code());
-	}
-
-	private String code() {
-		return this.task.toString().split("[@\\[]", 2)[0];
+		return TaskGuesswork.haveSameClass(this.task, other.task);
 	}
 
 	/**

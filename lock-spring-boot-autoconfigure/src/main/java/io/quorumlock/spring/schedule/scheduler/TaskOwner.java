@@ -22,12 +22,4 @@ public record TaskOwner(String bean, Object target, Method method) {
 		return this.bean.equals(otherBean) && this.method.getName().equals(other.getName());
 	}
 
-	/**
-	 * Returns whether Spring has created a task for this method. It compares the task's
-	 * description, because Spring hides the method inside a private wrapper.
-	 */
-	boolean hasMade(Runnable task) {
-		return task.toString().endsWith("." + this.method.getName());
-	}
-
 }

@@ -19,8 +19,10 @@ import org.springframework.aop.framework.AopInfrastructureBean;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.config.DestructionAwareBeanPostProcessor;
+import org.springframework.beans.factory.support.AbstractBeanFactory;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.core.MethodIntrospector;
@@ -28,7 +30,6 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 import org.springframework.scheduling.annotation.Schedules;
-import org.springframework.util.ClassUtils;
 import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 
@@ -62,7 +63,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 
 	public TaskOwners(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
-		this.leftovers = new LeftoverTasks(beans);
+		this.leftovers = new LeftoverTasks(this::processors);
 	}
 
 	/**
@@ -132,22 +133,30 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 	}
 
 	private Stream<Runnable> tasks() {
-		return this.beans.getBeansOfType(ScheduledAnnotationBeanPostProcessor.class, false, false)
-			.values()
-			.stream()
-			.flatMap((processor) -> processor.getScheduledTasks().stream())
+		return processors().flatMap((processor) -> processor.getScheduledTasks().stream())
 			.map((scheduled) -> scheduled.getTask().getRunnable());
+	}
+
+	/** Returns Spring's post-processors, without searching all beans by their type. */
+	private Stream<ScheduledAnnotationBeanPostProcessor> processors() {
+		List<BeanPostProcessor> all = (this.beans instanceof AbstractBeanFactory factory)
+				? factory.getBeanPostProcessors() : List.of();
+		return all.stream()
+			.filter(ScheduledAnnotationBeanPostProcessor.class::isInstance)
+			.map(ScheduledAnnotationBeanPostProcessor.class::cast);
 	}
 
 	private List<TaskOwner> ownersOf(Object bean, String name) {
 		if (bean instanceof AopInfrastructureBean || !BootVersion.isScheduling(this.beans)) {
 			return List.of();
 		}
+		Set<Method> scheduled = this.methods.computeIfAbsent(AopProxyUtils.ultimateTargetClass(bean),
+				TaskOwners::scheduledMethods);
+		if (scheduled.isEmpty()) {
+			return List.of();
+		}
 		String original = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
-		return this.methods.computeIfAbsent(AopProxyUtils.ultimateTargetClass(bean), TaskOwners::scheduledMethods)
-			.stream()
-			.map((method) -> new TaskOwner(original, bean, method))
-			.toList();
+		return scheduled.stream().map((method) -> new TaskOwner(original, bean, method)).toList();
 	}
 
 	/** Returns the methods of a class that Spring schedules. */
@@ -180,28 +189,17 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 		if (creation != null) {
 			assign(task, creation.owners());
 		}
-		if (!this.owners.containsKey(task) && isReadingAnnotations()) {
+		if (!this.owners.containsKey(task) && TaskGuesswork.isReadingAnnotationsAgain()) {
 			assignByDescription(task);
 		}
 		return this.owners.get(task);
-	}
-
-	/**
-	 * Returns whether Spring is making tasks from annotations on this thread. To restart
-	 * the tasks of a bean that exists, an application passes it to Spring's
-	 * post-processor again.
-	 */
-	private static boolean isReadingAnnotations() {
-		return StackWalker.getInstance()
-			.walk((frames) -> frames.anyMatch((frame) -> frame.getMethodName().equals("processScheduled")
-					&& frame.getClassName().equals(ScheduledAnnotationBeanPostProcessor.class.getName())));
 	}
 
 	private void assignByDescription(Runnable task) {
 		List<TaskOwner> candidates = this.singletons.values()
 			.stream()
 			.flatMap(List::stream)
-			.filter((owner) -> ClassUtils.getQualifiedMethodName(owner.method()).equals(task.toString()))
+			.filter((owner) -> TaskGuesswork.calls(task, owner.method()))
 			.toList();
 		if (candidates.size() == 1) {
 			assign(task, candidates);
@@ -211,7 +209,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 	private void assign(Runnable task, List<TaskOwner> candidates) {
 		if (!this.owners.containsKey(task)) {
 			candidates.stream()
-				.filter((owner) -> owner.hasMade(task))
+				.filter((owner) -> TaskGuesswork.callsMethodNamedLike(task, owner.method()))
 				.findFirst()
 				.ifPresent((owner) -> this.owners.putIfAbsent(task, owner));
 		}
