@@ -29,7 +29,6 @@ import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.stored.JobPause;
-import io.quorumlock.spring.schedule.stored.ShortDigest;
 import io.quorumlock.spring.time.Futures;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +46,6 @@ import org.springframework.util.Assert;
 public final class CoordinatedJobs implements Jobs {
 
 	private static final Logger logger = LoggerFactory.getLogger(CoordinatedJobs.class);
-
-	private static final int SITE_LENGTH = 6;
 
 	private final JobRegistry registry;
 
@@ -97,7 +94,7 @@ public final class CoordinatedJobs implements Jobs {
 		RoundCall call = this.items.current();
 		if (call != null) {
 			illegal.forEach((refusal) -> call.refuse(name, refusal));
-			call.offer(callSite(), work, action, threads);
+			call.offer(CallSiteDigest.ofForEach(), work, action, threads);
 			return;
 		}
 		warnIfScheduledElsewhere(name);
@@ -121,20 +118,6 @@ public final class CoordinatedJobs implements Jobs {
 				.log("The items of '{}' run on every instance, because their method is not scheduled by the "
 						+ "application context that has the locks. Move the method's bean into that context", name);
 		}
-	}
-
-	/**
-	 * Returns a short digest of the place in the code that has called {@code forEach}. It
-	 * is the same on all instances that run the same build.
-	 */
-	private static String callSite() {
-		String site = StackWalker.getInstance()
-			.walk((frames) -> frames.dropWhile((frame) -> !frame.getMethodName().equals("forEach"))
-				.dropWhile((frame) -> frame.getMethodName().equals("forEach"))
-				.findFirst())
-			.map((frame) -> frame.getClassName() + "." + frame.getMethodName() + "@" + frame.getByteCodeIndex())
-			.orElse("");
-		return ShortDigest.of(site).substring(0, SITE_LENGTH);
 	}
 
 	private void runLocked(LockManager locks, LockName item, Runnable action) {
