@@ -3,8 +3,6 @@ package io.quorumlock.spring.schedule.scheduler;
 import java.time.Clock;
 import java.util.Objects;
 
-import io.quorumlock.spring.boot.ForeignField;
-
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.scheduling.TaskScheduler;
@@ -39,7 +37,7 @@ final class ActualScheduler {
 	Clock clockOf(Runnable task) {
 		TaskScheduler scheduler = of(task);
 		// A wrapper need not pass on the question for the clock
-		while (ForeignField.SCHEDULER_DELEGATE.read(scheduler) instanceof TaskScheduler inner && inner != scheduler) {
+		for (TaskScheduler inner = scheduler; inner != null; inner = SchedulerFields.delegateOf(inner)) {
 			scheduler = inner;
 		}
 		// A mock has no clock

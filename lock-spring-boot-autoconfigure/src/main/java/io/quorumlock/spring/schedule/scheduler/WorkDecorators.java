@@ -30,6 +30,7 @@ public final class WorkDecorators {
 	/** Registers the reflection that this package needs in a native image. */
 	public static void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
 		ForeignField.SCHEDULER_DECORATOR.registerHint(hints, loader);
+		ForeignField.SCHEDULER_DELEGATE.registerHint(hints, loader);
 		ForeignField.CRON_ZONE.registerHint(hints, loader);
 		hints.reflection().registerTypeIfPresent(loader, SECURITY, MemberCategory.INVOKE_PUBLIC_CONSTRUCTORS);
 	}
@@ -46,11 +47,12 @@ public final class WorkDecorators {
 
 	private static TaskDecorator decoratorOf(Object scheduler, ConfigurableListableBeanFactory beans) {
 		Object target = Objects.requireNonNullElse(AopProxyUtils.getSingletonTarget(scheduler), scheduler);
-		if (ForeignField.SCHEDULER_DECORATOR.typeIn(target.getClass()) == TaskDecorator.class) {
-			return (ForeignField.SCHEDULER_DECORATOR.read(target) instanceof TaskDecorator decorator) ? decorator
-					: (work) -> work;
+		TaskDecorator decorator = SchedulerFields.decoratorOf(target);
+		if (decorator != null) {
+			return decorator;
 		}
-		if (ForeignField.SCHEDULER_DELEGATE.read(target) instanceof TaskScheduler inner && inner != target) {
+		TaskScheduler inner = SchedulerFields.delegateOf(target);
+		if (inner != null) {
 			return decoratorOf(inner, beans);
 		}
 		// The scheduler's type is unknown. Use the bean that Spring Boot would give to

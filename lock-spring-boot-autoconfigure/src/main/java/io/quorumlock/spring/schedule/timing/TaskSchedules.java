@@ -3,7 +3,7 @@ package io.quorumlock.spring.schedule.timing;
 import java.time.Instant;
 import java.time.ZoneId;
 
-import io.quorumlock.spring.boot.ForeignField;
+import io.quorumlock.spring.schedule.scheduler.SchedulerFields;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.scheduler.TaskTiming;
 import org.jspecify.annotations.Nullable;
@@ -41,11 +41,8 @@ public final class TaskSchedules {
 	}
 
 	private static @Nullable Schedule cron(CronTrigger trigger, ZoneId zoneOfClock) {
-		if (ForeignField.CRON_ZONE.typeIn(CronTrigger.class) != ZoneId.class) {
-			return null;
-		}
-		return new Schedule.Cron(CronExpression.parse(trigger.getExpression()),
-				(ForeignField.CRON_ZONE.read(trigger) instanceof ZoneId zone) ? zone : zoneOfClock);
+		ZoneId zone = SchedulerFields.zoneOf(trigger, zoneOfClock);
+		return (zone != null) ? new Schedule.Cron(CronExpression.parse(trigger.getExpression()), zone) : null;
 	}
 
 }
