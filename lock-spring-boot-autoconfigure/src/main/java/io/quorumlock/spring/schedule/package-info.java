@@ -11,21 +11,22 @@
  * <li>The method runs under a {@code ScheduledLease}, which saves the run before it
  * releases the lock.</li>
  * <li>Meanwhile, a {@code JobPoller} on each instance polls the store. If the job is due
- * and nobody runs it, the watch submits one more call to the scheduler.</li>
+ * and nobody runs it, the poller submits an extra call to the scheduler.</li>
  * </ol>
  * <p>
  * Begin with {@code ScheduledCall}. The packages are layers, in the order {@code item},
- * {@code run}, {@code watch}, {@code ledger}, {@code timing}, {@code stored} and
- * {@code tap}. Each uses only those that follow it.
+ * {@code run}, {@code polling}, {@code repository}, {@code timing}, {@code stored} and
+ * {@code scheduler}. Each uses only those that follow it.
  * <p>
  * No class calls the store while it holds a monitor, because the store of a test may
  * answer on the calling thread.
  *
- * <h2>Words</h2>
+ * <h2>Terms</h2>
  * <ul>
  * <li>A <em>tick</em> is a call that Spring's own schedule has triggered.</li>
- * <li>A <em>slot</em> is one schedule of a task in Spring.</li>
- * <li>A <em>text</em> is a string that the store keeps with a lock, as a checkpoint.</li>
+ * <li>An <em>extra call</em> is a call that the library submits to the scheduler.</li>
+ * <li>A <em>saved value</em> is a string that the store keeps with a lock, as a
+ * checkpoint.</li>
  * <li>A <em>control lock</em> is a job's second lock, which is held for a moment to
  * change its pause, its schedule or its rounds.</li>
  * <li>A run is <em>cut short</em> if its instance dies, shuts down or loses the

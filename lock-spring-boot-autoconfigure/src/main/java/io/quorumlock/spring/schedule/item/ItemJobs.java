@@ -151,7 +151,7 @@ public final class ItemJobs {
 	/**
 	 * Begins a call of a job, or skips it if another call of the job is in progress.
 	 * Spring's own call and a call from the {@link JobPoller} may run on different
-	 * threads, but the method must not overlap with itself. The watch repeats a skipped
+	 * threads, but the method must not overlap with itself. The poller repeats a skipped
 	 * call if it is still needed.
 	 */
 	private void begin(ItemJob job, TaskCall taskCall) {
@@ -257,7 +257,7 @@ public final class ItemJobs {
 	}
 
 	/**
-	 * A job with items: its method, its watch, and the queue of its items on this
+	 * A job with items: its method, its poller, and the queue of its items on this
 	 * instance.
 	 */
 	record ItemJob(BeanMethod method, JobPoller poller, ItemQueue queue) {

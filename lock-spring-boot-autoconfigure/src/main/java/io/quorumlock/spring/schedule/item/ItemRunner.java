@@ -122,7 +122,7 @@ record ItemRunner(JobState job, Supplier<JobStore> store, TimeSource time, Appli
 	private @Nullable Result runMissing(ItemRound round, SharedLease shared, Optional<Checkpoint.Saved> saved,
 			List<ItemStep> steps, @Nullable Instant deadline, Runnable begins) {
 		Lease lease = shared.lease();
-		ItemRecord former = saved.map((text) -> ItemRecord.parse(text.text())).orElse(null);
+		ItemRecord former = saved.map((value) -> ItemRecord.parse(value.text())).orElse(null);
 		ItemRecord counted = (former != null) ? countedIn(round, former) : null;
 		List<ItemStep.Id> done = new ArrayList<>((counted != null) ? counted.done() : List.of());
 		ScheduledRun run = scheduledRun(round, former);

@@ -158,10 +158,10 @@ final class RoundReports {
 
 	private CompletableFuture<Void> save(List<RoundReport> made, Optional<Checkpoint.Saved> saved,
 			Checkpoint checkpoint) {
-		if (saved.filter((text) -> StoredFormat.newerThan(1, text.text()).isPresent()).isPresent()) {
+		if (saved.filter((value) -> StoredFormat.newerThan(1, value.text()).isPresent()).isPresent()) {
 			return CompletableFuture.completedFuture(null);
 		}
-		RoundProgress progress = saved.map((text) -> RoundProgress.read(text.text())).orElseGet(this.job::progress);
+		RoundProgress progress = saved.map((value) -> RoundProgress.read(value.text())).orElseGet(this.job::progress);
 		for (RoundReport report : made) {
 			progress = RoundProgress.with(progress, report, this.store.get().instance(), this.worker.get(),
 					this.job.now());

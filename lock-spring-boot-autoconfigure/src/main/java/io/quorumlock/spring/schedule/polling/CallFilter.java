@@ -47,7 +47,7 @@ public final class CallFilter {
 	}
 
 	/**
-	 * Returns whether a call is needless, and tells the watch if so. This method may
+	 * Returns whether a call is needless, and tells the poller if so. This method may
 	 * block for one query.
 	 * @param scheduled the job with the schedules that apply to the call
 	 */

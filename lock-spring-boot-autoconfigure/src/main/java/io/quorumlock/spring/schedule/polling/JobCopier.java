@@ -20,8 +20,8 @@ import io.quorumlock.spring.schedule.timing.JobTiming;
  * <ul>
  * <li>A run that was saved under only one of the job's keys is copied to the other key,
  * so that the next deployment can rename the class or change the schedule.</li>
- * <li>In a quorum, a text may be missing on some nodes. Reading it as the lock's holder
- * copies it to those nodes, so that the servers can be replaced one by one.</li>
+ * <li>In a quorum, a saved value may be missing on some nodes. Reading it as the lock's
+ * holder copies it to those nodes, so that the servers can be replaced one by one.</li>
  * </ul>
  * <p>
  * The {@link JobPoller} calls this class at each poll. No method blocks.
@@ -40,7 +40,7 @@ final class JobCopier {
 
 	private final Function<String, Leadership> roles;
 
-	/** Whether the texts of the control locks have been copied to all nodes. */
+	/** Whether the values of the control locks have been copied to all nodes. */
 	private volatile boolean spread;
 
 	JobCopier(JobState job, Supplier<JobStore> store, Function<String, Leadership> roles) {

@@ -23,11 +23,14 @@ public sealed interface JobOrigin permits ScheduledMethod, TaskFromCode {
 	/** Returns the time on the clock by which the job is scheduled. */
 	Instant now();
 
-	/** Returns the job's schedule in Spring, or {@code null} if it has none here. */
+	/**
+	 * Returns the handle of the job's task in Spring, or {@code null} if it has none
+	 * here.
+	 */
 	@Nullable TaskHandle handle();
 
 	/**
-	 * Returns the slot for an operator's run, or {@code null} if the job cannot be
+	 * Returns the task handle for an operator's run, or {@code null} if the job cannot be
 	 * called.
 	 */
 	@Nullable TaskHandle handleForOperator();

@@ -66,7 +66,7 @@ public final class JobRegistry {
 	/**
 	 * Adds a job. The method of a prototype, or of several beans with the same class,
 	 * does not become a job, because the store could not tell the beans apart.
-	 * @return the job's watch, or {@code null} if the method runs on every instance
+	 * @return the job's poller, or {@code null} if the method runs on every instance
 	 */
 	public synchronized @Nullable JobPoller add(JobDefinition job, JobLock lock, BeanMethod method) {
 		JobPoller former = this.jobs.get(job.method());
@@ -113,7 +113,7 @@ public final class JobRegistry {
 	 * Lets the job of a method follow Spring's tasks.
 	 * @param isComplete whether Spring has made all tasks of the method
 	 * @param isSwitchedOff whether the method has no task because its cron is disabled
-	 * @return the job's watch, or {@code null} if the method is not a job
+	 * @return the job's poller, or {@code null} if the method is not a job
 	 */
 	public synchronized @Nullable JobPoller follow(TaskOwner owner, boolean isComplete, boolean isSwitchedOff) {
 		Declaration declaration = declarationOf(owner);

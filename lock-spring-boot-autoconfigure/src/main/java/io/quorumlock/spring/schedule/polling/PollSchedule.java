@@ -15,8 +15,8 @@ import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says when a {@link JobPoller} has to look at the store, judging by what this instance
- * knows. There are two reasons for a look: the polling interval has ended, or the job
+ * Says when a {@link JobPoller} has to poll the store, judging by what this instance
+ * knows. There are two reasons for a poll: the polling interval has ended, or the job
  * should have run by now. Times are those of the monotonic clock. Thread-safe.
  */
 final class PollSchedule {
@@ -56,7 +56,7 @@ final class PollSchedule {
 	private volatile long polledAt;
 
 	/**
-	 * When a call first left the job to another instance since the last look, if one has.
+	 * When a call first left the job to another instance since the last poll, if one has.
 	 */
 	private final AtomicReference<@Nullable Long> yieldedAt = new AtomicReference<>();
 
@@ -80,7 +80,7 @@ final class PollSchedule {
 		this.yieldedAt.compareAndSet(null, this.time.nanos());
 	}
 
-	/** Returns the time of the next look, which is never in the past. */
+	/** Returns the time of the next poll, which is never in the past. */
 	long next() {
 		long now = this.time.nanos();
 		long poll = this.polls.after(now, interval());
@@ -93,7 +93,7 @@ final class PollSchedule {
 	}
 
 	/**
-	 * Returns whether there is a reason to look now. A planned look loses its reason if a
+	 * Returns whether there is a reason to poll now. A planned poll loses its reason if a
 	 * call has meanwhile run the job, or has seen its run.
 	 */
 	boolean isNeeded() {

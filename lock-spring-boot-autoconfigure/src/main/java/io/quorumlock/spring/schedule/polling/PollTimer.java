@@ -10,9 +10,9 @@ import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The timer of a {@link JobPoller}. It repeats a look at the store, and never runs two
- * looks at the same time. Any thread can plan or request the next look, and the earliest
- * time wins. A <em>requested</em> look always takes place, and a <em>planned</em> look
+ * The timer of a {@link JobPoller}. It repeats a poll of the store, and never runs two
+ * polls at the same time. Any thread can plan or request the next poll, and the earliest
+ * time wins. A <em>requested</em> poll always takes place, and a <em>planned</em> poll
  * only if the {@link PollSchedule} still has a reason for it. Thread-safe.
  */
 final class PollTimer {
@@ -35,12 +35,12 @@ final class PollTimer {
 
 	private boolean polling;
 
-	/** The earliest time that was requested since the last look began. */
+	/** The earliest time that was requested since the last poll began. */
 	private @Nullable Long requestedAt;
 
 	/**
 	 * Creates a timer that is not started yet.
-	 * @param poll begins a look, and completes when it has ended
+	 * @param poll begins a poll, and completes when it has ended
 	 */
 	PollTimer(Ticker time, SharedPolls polls, PollSchedule plan, Supplier<CompletableFuture<?>> poll) {
 		this.time = time;
@@ -60,7 +60,7 @@ final class PollTimer {
 		return this.started;
 	}
 
-	/** Requests a look. */
+	/** Requests a poll. */
 	synchronized void pollIn(Duration delay) {
 		long at = this.time.nanos() + delay.toNanos();
 		if (this.requestedAt == null || at - this.requestedAt < 0) {
@@ -69,7 +69,7 @@ final class PollTimer {
 		fireBy(at);
 	}
 
-	/** Plans the next look. */
+	/** Plans the next poll. */
 	void plan() {
 		fireBy(this.plan.next());
 	}
@@ -120,7 +120,7 @@ final class PollTimer {
 			plan();
 		}
 		catch (RuntimeException ex) {
-			// A look meets the same error, and logs it
+			// A poll meets the same error, and logs it
 			pollIn(PollSchedule.WAITING);
 		}
 	}

@@ -77,7 +77,7 @@ final class ScheduledMethod implements JobOrigin {
 
 	@Override
 	public void calledFrom(@Nullable TaskHandle handle) {
-		// The method's own task remains its slot
+		// The job keeps the handle of the method's own task
 	}
 
 	@Override
@@ -111,7 +111,7 @@ final class ScheduledMethod implements JobOrigin {
 
 	@Override
 	public boolean isExpected() {
-		// A bean that is lazy, or whose scope was refreshed, has no slot
+		// A bean that is lazy, or whose scope was refreshed, has no task handle
 		return handle() != null || (this.successor.handle() == null && BootVersion.isScheduling(this.beans));
 	}
 
@@ -167,8 +167,8 @@ final class ScheduledMethod implements JobOrigin {
 	}
 
 	/**
-	 * Returns a slot that calls a method on a new thread. It is used for an operator's
-	 * run if Spring does not schedule the method on this instance.
+	 * Returns a task handle that calls a method on a new thread. It is used for an
+	 * operator's run if Spring does not schedule the method on this instance.
 	 */
 	private TaskHandle withoutScheduler() {
 		return this.decorator.withoutScheduler(new TaskOwner(this.method.bean(), this.method, this.method.method()),

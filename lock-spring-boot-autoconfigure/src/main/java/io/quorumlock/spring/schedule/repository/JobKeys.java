@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The state is saved under the job's id, which survives a renaming of the class. It is
  * also saved under the class and method name, which is the only key that versions up to
- * 0.3 know. A reader reads all keys, and uses the text that was saved last.
+ * 0.3 know. A reader reads all keys, and uses the value that was saved last.
  *
  * @param id the explicit name, or else the name of the lock, or else the class and method
  * name
@@ -68,8 +68,8 @@ record JobKeys(String id, List<String> control, List<String> runs) {
 	}
 
 	/**
-	 * Returns the control key for the id, which alone has the texts that version 0.3 does
-	 * not know.
+	 * Returns the control key for the id, which alone has the values that version 0.3
+	 * does not know.
 	 */
 	String controlOfId() {
 		return this.control.get(0);

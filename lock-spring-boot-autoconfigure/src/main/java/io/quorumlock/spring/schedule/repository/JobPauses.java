@@ -60,7 +60,7 @@ public final class JobPauses {
 	public CompletableFuture<Boolean> refresh() {
 		return PauseValues
 			.read(this.repository.keys(), this.scope,
-					(key, text) -> this.repository.store().query(LockName.ofJob(key), text))
+					(key, valueKey) -> this.repository.store().query(LockName.ofJob(key), valueKey))
 			.thenApply((stored) -> {
 				PauseCommand latest = saw(stored);
 				if (latest != null && !stored.lacking(latest).isEmpty()) {
@@ -114,7 +114,7 @@ public final class JobPauses {
 
 	CompletableFuture<PauseValues> readAsHolder(Function<String, Lease> leases) {
 		return PauseValues.read(this.repository.keys(), this.scope,
-				(key, text) -> leases.apply(key).checkpoint(text).readAsync());
+				(key, valueKey) -> leases.apply(key).checkpoint(valueKey).readAsync());
 	}
 
 	/**
@@ -130,7 +130,7 @@ public final class JobPauses {
 			saved = saved
 				.thenCompose((former) -> leases.apply(place.lock())
 					.checkpoint(place.key())
-					.saveAsync(place.textOf(labeled), Checkpoint.MAX_RETENTION))
+					.saveAsync(place.valueFor(labeled), Checkpoint.MAX_RETENTION))
 				.thenRun(() -> saw(command, null));
 		}
 		return saved;

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Everything that the store keeps about one job: its runs, its pause, its schedule and
- * its items. The ledger knows under which {@link JobKeys} these texts are saved, so that
- * its callers see each text only once.
+ * its items. The repository knows under which {@link JobKeys} these values are saved, so
+ * that its callers see each value only once.
  * <p>
  * The <em>queries</em> take no lock, and their answers may be outdated. To change the
  * runs, get a {@link RunRepository}. No method blocks. Thread-safe.
@@ -122,23 +122,27 @@ public final class JobRepository {
 	private CompletableFuture<Sighting> query(Function<String, LockName> locks) {
 		List<String> runs = this.keys.runs();
 		Map<String, Checkpoint.Saved> savedValues = new ConcurrentHashMap<>();
-		return LatestValues.read(runs, (key, text) -> store().query(locks.apply(key), text).thenApply((saved) -> {
-			saved.ifPresent((found) -> savedValues.put(text, found));
-			return saved;
-		})).thenApply((view) -> Sighting.of(view, runs, savedValues));
+		return LatestValues
+			.read(runs, (key, valueKey) -> store().query(locks.apply(key), valueKey).thenApply((saved) -> {
+				saved.ifPresent((found) -> savedValues.put(valueKey, found));
+				return saved;
+			}))
+			.thenApply((view) -> Sighting.of(view, runs, savedValues));
 	}
 
 	public CompletableFuture<Optional<RoundProgress>> queryProgress() {
 		return store().query(LockName.ofJob(this.keys.controlOfId()), RoundProgress.KEY)
-			.thenApply((saved) -> saved.map((text) -> RoundProgress.read(text.text())));
+			.thenApply((saved) -> saved.map((value) -> RoundProgress.read(value.text())));
 	}
 
-	/** Queries the text of an {@link ItemRecord}. */
+	/** Queries the saved value of an {@link ItemRecord}. */
 	public CompletableFuture<Optional<Checkpoint.Saved>> queryItem(LockName item) {
 		return Futures.all(this.keys.runs(), (key) -> store().query(item, key)).thenApply(LatestValues::latestRun);
 	}
 
-	/** Reads the text of an {@link ItemRecord} as the holder of the item's lock. */
+	/**
+	 * Reads the saved value of an {@link ItemRecord} as the holder of the item's lock.
+	 */
 	public CompletableFuture<Optional<Checkpoint.Saved>> readItem(Lease item) {
 		return Futures.all(this.keys.runs(), (key) -> item.checkpoint(key).readAsync())
 			.thenApply(LatestValues::latestRun);

@@ -49,14 +49,14 @@ public sealed interface JobStore permits EngineJobStore, NoJobStore {
 	boolean grantsShortLeases();
 
 	/**
-	 * Returns whether the store is a quorum, in which a text may be missing on some
-	 * nodes.
+	 * Returns whether the store is a quorum, in which a saved value may be missing on
+	 * some nodes.
 	 */
 	boolean hasSeveralNodes();
 
 	/**
 	 * Returns whether an empty answer to a {@link #query} means that the store lacks the
-	 * text.
+	 * value.
 	 */
 	boolean canBeQueried();
 
@@ -111,7 +111,7 @@ public sealed interface JobStore permits EngineJobStore, NoJobStore {
 	 */
 	CompletableFuture<Optional<Lease>> tryLock(LockName lock, Duration wait);
 
-	/** Reads a text without holding its lock. */
+	/** Reads a saved value without holding its lock. */
 	CompletableFuture<Optional<Checkpoint.Saved>> query(LockName lock, String key);
 
 	/** Asks who holds a lock. The answer is empty if the holder cannot be determined. */

@@ -18,13 +18,13 @@ import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.time.Futures;
 
 /**
- * Chooses among the texts that are saved under the different {@link JobKeys} of a job.
+ * Chooses among the values that are saved under the different {@link JobKeys} of a job.
  */
 final class LatestValues {
 
 	/**
-	 * A difference in age up to this does not show which text is older, because the texts
-	 * may have been read at different moments.
+	 * A difference in age up to this does not show which value is older, because the
+	 * values may have been read at different moments.
 	 */
 	private static final Duration SAME_AGE = Duration.ofSeconds(1);
 
@@ -33,7 +33,7 @@ final class LatestValues {
 
 	/**
 	 * Reads the last run and the history under all keys at once.
-	 * @param reader reads a text, given the job's key and the key of the text
+	 * @param reader reads a value, given the job's key and the key of the value
 	 */
 	static CompletableFuture<JobView> read(List<String> keys,
 			BiFunction<String, String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
@@ -68,9 +68,9 @@ final class LatestValues {
 	}
 
 	/**
-	 * Returns the text that was saved last. The ages that the store reports decide,
+	 * Returns the value that was saved last. The ages that the store reports decide,
 	 * because the clocks of the instances may differ. Only if the ages are too close do
-	 * the times in the texts decide.
+	 * the times in the values decide.
 	 */
 	private static Optional<Checkpoint.Saved> latest(List<Optional<Checkpoint.Saved>> savedValues,
 			Function<String, Instant> savedAt) {

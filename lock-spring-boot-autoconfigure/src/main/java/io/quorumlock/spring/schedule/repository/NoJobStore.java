@@ -11,9 +11,9 @@ import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.quorum.acquire.OwnerReport;
 
 /**
- * Stands in for the store if the application has replaced the lock manager with its own.
- * A job then reaches its runs only through the leases of that manager, so queries find
- * nothing, and the control locks exclude nobody.
+ * Takes the place of the store if the application has replaced the lock manager with its
+ * own. A job then reaches its runs only through the leases of that manager, so queries
+ * find nothing, and the control locks exclude nobody.
  */
 final class NoJobStore implements JobStore {
 

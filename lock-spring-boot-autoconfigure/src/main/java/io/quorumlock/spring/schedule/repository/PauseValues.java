@@ -21,7 +21,7 @@ import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The texts about the pause of a job, as one read has found them. A {@link PauseCommand}
+ * The values about the pause of a job, as one read has found them. A {@link PauseCommand}
  * is saved in up to three places, in this order:
  * <ol>
  * <li>With the job's id, under a key that has the digest of its {@link PauseScope}. No
@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * <li>With the class and method name, and without the command's number, for version
  * 0.3.</li>
  * </ol>
- * The order matters, because a younger text for version 0.3 that differs from the command
- * counts as a command of that version. A text that is meant for another job is neither
- * obeyed nor repaired.
+ * The order matters, because a younger value for version 0.3 that differs from the
+ * command counts as a command of that version. A value that is meant for another job is
+ * neither obeyed nor repaired.
  */
 record PauseValues(List<Value> all) {
 
@@ -41,8 +41,9 @@ record PauseValues(List<Value> all) {
 	private static final String PAUSE = "pause";
 
 	/**
-	 * Reads all texts at once.
-	 * @param reader reads a text, given the key of the control lock and that of the text
+	 * Reads all values at once.
+	 * @param reader reads a value, given the key of the control lock and that of the
+	 * value
 	 */
 	static CompletableFuture<PauseValues> read(JobKeys keys, PauseScope scope,
 			BiFunction<String, String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
@@ -114,14 +115,14 @@ record PauseValues(List<Value> all) {
 			.anyMatch((content) -> content.endsWith(latest.pause()));
 	}
 
-	/** The key of a control lock, and the key of a text that is kept with it. */
+	/** The key of a control lock, and the key of a value that is kept with it. */
 	record Place(String lock, String key) {
 
 		private boolean isNumbered() {
 			return !this.key.equals(PAUSE);
 		}
 
-		String textOf(PauseCommand command) {
+		String valueFor(PauseCommand command) {
 			return isNumbered() ? command.text() : command.pause();
 		}
 
@@ -130,8 +131,8 @@ record PauseValues(List<Value> all) {
 	/**
 	 * What one place has.
 	 *
-	 * @param saved the text as it is saved, or {@code null} if there is none
-	 * @param content the text without its label, or {@code null} if there is none for
+	 * @param saved the value as it is saved, or {@code null} if there is none
+	 * @param content the value without its label, or {@code null} if there is none for
 	 * this job
 	 */
 	record Value(Place place, @Nullable String saved, @Nullable String content, Duration age) {
@@ -141,7 +142,7 @@ record PauseValues(List<Value> all) {
 		}
 
 		private boolean has(PauseCommand command) {
-			return this.place.textOf(command).equals(Objects.requireNonNullElse(this.content, JobPause.NONE));
+			return this.place.valueFor(command).equals(Objects.requireNonNullElse(this.content, JobPause.NONE));
 		}
 
 		private boolean isOfOtherJob() {

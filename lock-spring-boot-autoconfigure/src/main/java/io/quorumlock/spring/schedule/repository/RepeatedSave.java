@@ -50,7 +50,7 @@ public final class RepeatedSave {
 		return this.attempted;
 	}
 
-	/** Completes when the text is saved, or fails when that has become impossible. */
+	/** Completes when the value is saved, or fails when that has become impossible. */
 	public CompletableFuture<Void> saved() {
 		return this.saved;
 	}

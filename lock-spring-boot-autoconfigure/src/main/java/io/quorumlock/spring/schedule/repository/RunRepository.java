@@ -29,7 +29,7 @@ public final class RunRepository {
 
 	private final JobKeys keys;
 
-	/** Returns the lease with which the texts of a key are saved. */
+	/** Returns the lease with which the values of a key are saved. */
 	private final Function<String, Lease> leases;
 
 	RunRepository(JobStore store, JobKeys keys, Function<String, Lease> leases) {
@@ -48,7 +48,8 @@ public final class RunRepository {
 	}
 
 	public CompletableFuture<JobView> read() {
-		return LatestValues.read(this.keys.runs(), (key, text) -> this.leases.apply(key).checkpoint(text).readAsync());
+		return LatestValues.read(this.keys.runs(),
+				(key, valueKey) -> this.leases.apply(key).checkpoint(valueKey).readAsync());
 	}
 
 	/** Returns a run that this instance begins now, after the runs of a view. */
@@ -89,8 +90,8 @@ public final class RunRepository {
 	}
 
 	/**
-	 * Copies the latest of some texts to the keys that lack it. It gives up if the job
-	 * has changed since the texts were read, because a leader may begin a run under the
+	 * Copies the latest of some values to the keys that lack it. It gives up if the job
+	 * has changed since the values were read, because a leader may begin a run under the
 	 * same lease at any time.
 	 */
 	private static CompletableFuture<Boolean> copy(List<String> keys, Function<String, Checkpoint> checkpoints,

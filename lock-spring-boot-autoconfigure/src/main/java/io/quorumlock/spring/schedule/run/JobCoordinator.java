@@ -50,7 +50,7 @@ import org.springframework.context.SmartLifecycle;
  * The coordinator has four tasks:
  * <ul>
  * <li>At startup, it collects the jobs in the {@link JobRegistry}, which creates a
- * {@link JobState} and a {@link JobPoller} for each. It starts the watches when the
+ * {@link JobState} and a {@link JobPoller} for each. It starts the pollers when the
  * application is ready, or when a job is switched on later.</li>
  * <li>When a locked method is called, {@link #claim} tells a call by the scheduler from a
  * call by application code. Only the scheduler's call gets a {@link ScheduledCall}, and
@@ -62,7 +62,7 @@ import org.springframework.context.SmartLifecycle;
  * <p>
  * The coordinator does not decide whether a job is due ({@link JobTiming} does), and it
  * has no thread of its own. Its only state is whether the application context is ready,
- * running or stopped. While the context is stopped, the watches submit no calls and no
+ * running or stopped. While the context is stopped, the pollers submit no calls and no
  * item begins. Thread-safe.
  */
 public final class JobCoordinator implements SmartInitializingSingleton, ApplicationListener<ApplicationReadyEvent>,
@@ -139,7 +139,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 	}
 
 	/**
-	 * Starts the watches of the jobs, which then catch up the runs that all instances
+	 * Starts the pollers of the jobs, which then catch up the runs that all instances
 	 * have missed.
 	 */
 	@Override
@@ -203,7 +203,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 	}
 
 	/**
-	 * Wakes the watches of a role's jobs when this instance has become its leader, so
+	 * Tells the pollers of a role's jobs that this instance has become its leader, so
 	 * that they catch up the runs that were missed while the role had no leader.
 	 */
 	public void granted(String role) {

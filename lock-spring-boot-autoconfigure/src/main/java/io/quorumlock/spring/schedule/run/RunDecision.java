@@ -95,7 +95,7 @@ public final class RunDecision {
 	}
 
 	/**
-	 * Asks the store whether the job must wait, and tells the watch if so. A job must
+	 * Asks the store whether the job must wait, and tells the poller if so. A job must
 	 * wait if it is paused, or if the store has just lost its data and a pause may still
 	 * have to be restored. It also waits while leases are too short for long work. An
 	 * operator's run never waits.

@@ -96,15 +96,16 @@ public final class TaskSchedulerDecorator {
 	}
 
 	/**
-	 * Returns the repeating slot of a method. If the method has several, it returns the
-	 * slot whose initial delay ends first.
+	 * Returns the repeating task handle of a method. If the method has several, it
+	 * returns the task handle whose initial delay ends first.
 	 */
 	public Optional<TaskHandle> handle(String bean, Method method) {
 		return handles(bean, method).stream().min(Comparator.comparing((handle) -> handle.timing().notBefore()));
 	}
 
 	/**
-	 * Returns the repeating slots of a method that are not cancelled, the oldest first.
+	 * Returns the repeating task handles of a method that are not cancelled, the oldest
+	 * first.
 	 */
 	public List<TaskHandle> handles(String bean, Method method) {
 		return this.handles.getOrDefault(TaskOwner.key(bean, method), List.of())
@@ -114,8 +115,8 @@ public final class TaskSchedulerDecorator {
 	}
 
 	/**
-	 * Returns a slot that calls a method on an executor, for a method that Spring does
-	 * not schedule.
+	 * Returns a task handle that calls a method on an executor, for a method that Spring
+	 * does not schedule.
 	 */
 	public TaskHandle withoutScheduler(TaskOwner owner, Runnable task, Executor executor) {
 		return new TaskHandle(task, owner,
@@ -129,7 +130,8 @@ public final class TaskSchedulerDecorator {
 
 	private void keep(TaskHandle handle) {
 		TaskOwner owner = handle.owner();
-		// The slots of a prototype are not kept, because each of its instances adds more,
+		// The task handles of a prototype are not kept, because each of its instances
+		// adds more,
 		// and its methods are never jobs
 		if (owner != null && !(this.beans.containsBean(owner.bean()) && this.beans.isPrototype(owner.bean()))) {
 			this.handles.merge(TaskOwner.key(owner.bean(), owner.method()), List.of(handle), (former,
@@ -164,9 +166,9 @@ public final class TaskSchedulerDecorator {
 			// Only a task that was registered in code needs to learn its times from the
 			// trigger. Other triggers stay unwrapped, because some schedulers look at
 			// their type
-			Trigger watched = (handle.owner() != null) ? trigger
+			Trigger recording = (handle.owner() != null) ? trigger
 					: (context) -> handle.plan(trigger.nextExecution(context));
-			ScheduledFuture<?> future = this.target.schedule(handle.tick(), watched);
+			ScheduledFuture<?> future = this.target.schedule(handle.tick(), recording);
 			handle.scheduledAs(future);
 			return future;
 		}

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The last run of an item, which is saved with the item's lock.
  * <p>
- * The text has two lines. The first is a {@link SavedRun} in the format of version 0.3,
- * and the second holds the other fields. Version 0.3 takes the second line for a part of
- * the instance's name, which it never uses, so both versions can read the text.
+ * The saved value has two lines. The first is a {@link SavedRun} in the format of version
+ * 0.3, and the second holds the other fields. Version 0.3 takes the second line for a
+ * part of the instance's name, which it never uses, so both versions can read the value.
  *
  * @param attempt the start of the round in which the item ran, or {@code null} if version
  * 0.3 has saved the run

@@ -16,15 +16,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record JobPause(Instant since, @Nullable Instant until, String instance) {
 
-	/** The text that is saved in place of a pause when the job is resumed. */
+	/** The value that is saved in place of a pause when the job is resumed. */
 	public static final String NONE = "-";
 
 	private static final int FORMAT = 1;
 
 	/**
-	 * Returns the pause that a text describes, or {@code null} if the job is not paused
-	 * now. A text that this version cannot read counts as a pause without an end, so that
-	 * the job does not run against an operator's wish.
+	 * Returns the pause that a saved value describes, or {@code null} if the job is not
+	 * paused now. A value that this version cannot read counts as a pause without an end,
+	 * so that the job does not run against an operator's wish.
 	 */
 	static @Nullable JobPause read(Checkpoint.Saved saved, Instant now) {
 		if (saved.text().equals(NONE)) {

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param order a number that rises with each command, and is close to its time in
  * milliseconds, so that it also rises after the store has lost the former commands
- * @param pause the text of the {@link JobPause}, or {@link JobPause#NONE} for a resume
+ * @param pause the saved form of the {@link JobPause}, or {@link JobPause#NONE} for a
+ * resume
  */
 public record PauseCommand(long order, String pause) {
 

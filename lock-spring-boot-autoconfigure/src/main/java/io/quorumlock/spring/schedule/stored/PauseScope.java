@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * every job that reads it.
  *
  * @param digest the digest of the lock's name, or {@code null} for a job that writes no
- * label and obeys every text
+ * label and obeys every value
  */
 public record PauseScope(@Nullable String digest) {
 
@@ -29,15 +29,15 @@ public record PauseScope(@Nullable String digest) {
 		return new PauseScope((name != null) ? ShortDigest.of(name) : null);
 	}
 
-	/** Returns the form in which the text of a {@link JobPause} or a resume is saved. */
+	/** Returns the form in which a {@link JobPause} or a resume is saved. */
 	public String label(String pause) {
 		return (this.digest == null) ? pause : LabelInTimestamp.hide(LabelInTimestamp.labelOf(this.digest),
 				pause.equals(JobPause.NONE) ? RESUMED : pause);
 	}
 
 	/**
-	 * Removes the label from a saved text that ends with a pause or a resume.
-	 * @return the text, or {@code null} if it is meant for another job
+	 * Removes the label from a saved value that ends with a pause or a resume.
+	 * @return the value, or {@code null} if it is meant for another job
 	 */
 	public @Nullable String unlabel(String saved) {
 		LabelInTimestamp read = LabelInTimestamp.read(saved);

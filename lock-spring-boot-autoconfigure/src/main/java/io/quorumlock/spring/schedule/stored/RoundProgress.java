@@ -32,11 +32,11 @@ public record RoundProgress(Instant startedAt, Instant dueAt, Counts counts, Lis
 	public static final int MAX_FAILURES = 10;
 
 	/** An instance that has not reported for this long has probably died. */
-	private static final Duration SILENCE = Duration.ofSeconds(15);
+	private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(15);
 
 	private static final int MAX_ITEM_BYTES = 120;
 
-	/** Returns the progress, or {@code null} if the text has another format. */
+	/** Returns the progress, or {@code null} if the value has another format. */
 	public static @Nullable RoundProgress read(String text) {
 		try {
 			List<String[]> lines = text.lines().map((line) -> line.split("\t", -1)).toList();
@@ -88,7 +88,7 @@ public record RoundProgress(Instant startedAt, Instant dueAt, Counts counts, Lis
 	}
 
 	/**
-	 * Returns the text to save. If it would be too long, it leaves out the instances
+	 * Returns the value to save. If it would be too long, it leaves out the instances
 	 * whose items have begun last.
 	 */
 	public String text() {
@@ -156,7 +156,7 @@ public record RoundProgress(Instant startedAt, Instant dueAt, Counts counts, Lis
 		}
 
 		boolean isAlive(Instant now) {
-			return this.reportedAt.plus(SILENCE).isAfter(now);
+			return this.reportedAt.plus(REPORT_TIMEOUT).isAfter(now);
 		}
 
 		String text() {

@@ -1,7 +1,7 @@
 /**
- * The values that describe a job, and the texts in which the store keeps them. Nothing
- * here does I/O. Released versions read these texts, so their formats must not change.
- * Begin with {@code JobView}, which combines the {@code SavedRun} and the
+ * The records that describe a job, and the saved values in which the store keeps them.
+ * Nothing here does I/O. Released versions read these values, so their formats must not
+ * change. Begin with {@code JobView}, which combines the {@code SavedRun} and the
  * {@code RunHistory}. Internal: may change in any version.
  */
 @NullMarked

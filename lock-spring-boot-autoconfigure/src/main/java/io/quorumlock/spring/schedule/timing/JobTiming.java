@@ -259,7 +259,7 @@ public record JobTiming(JobDefinition job, RunKind kind, JobView view, @Nullable
 	}
 
 	/**
-	 * Returns when the watch should submit a call to the scheduler, if the job has not
+	 * Returns when the poller should submit a call to the scheduler, if the job has not
 	 * run by then. If Spring's own call is expected soon, the time leaves room for that
 	 * call to come first.
 	 * @param isRefused whether Spring's call for this time has already come without

@@ -34,7 +34,7 @@ public sealed interface Schedule {
 
 	/**
 	 * The period from which a rate or a delay counts as long. With a shorter period, the
-	 * watch waits for Spring's next call, because that call comes soon.
+	 * poller waits for Spring's next call, because that call comes soon.
 	 */
 	Duration LONG = Duration.ofSeconds(10);
 
@@ -107,7 +107,7 @@ public sealed interface Schedule {
 	}
 
 	/**
-	 * Returns how long the watch waits for Spring's own call after the job has become
+	 * Returns how long the poller waits for Spring's own call after the job has become
 	 * due. Waiting makes sense if Spring calls at the same times on all instances, or
 	 * calls again soon.
 	 */
@@ -248,7 +248,7 @@ public sealed interface Schedule {
 	sealed interface Periodic extends Schedule {
 
 		/**
-		 * How long the watch waits for Spring's own call of a frequent job, in addition
+		 * How long the poller waits for Spring's own call of a frequent job, in addition
 		 * to one period.
 		 */
 		Duration SLACK = Duration.ofSeconds(3);
@@ -321,7 +321,7 @@ public sealed interface Schedule {
 
 		@Override
 		public String describe() {
-			return "every " + words(this.period);
+			return "every " + inShortForm(this.period);
 		}
 
 	}
@@ -336,7 +336,7 @@ public sealed interface Schedule {
 
 		@Override
 		public String describe() {
-			return words(this.period) + " after each run";
+			return inShortForm(this.period) + " after each run";
 		}
 
 	}
@@ -400,7 +400,7 @@ public sealed interface Schedule {
 		return isClockWrong ? now.minus(last.age()) : covered;
 	}
 
-	private static String words(Duration period) {
+	private static String inShortForm(Duration period) {
 		return period.toString().substring(2).toLowerCase(Locale.ROOT);
 	}
 

@@ -48,7 +48,7 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
 
-/** The watch of one job, with timers that fire when the test says so. */
+/** The poller of one job, with timers that fire when the test says so. */
 class JobPollerTests {
 
 	private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
@@ -169,7 +169,7 @@ class JobPollerTests {
 		return this.registry.add(job, JobLock.of(LOCK, false), new BeanMethod(bean, Runnable.class.getMethod("run")));
 	}
 
-	/** Lets the watch of a job that may be due take several looks. */
+	/** Lets the poller of a job that may be due take several polls. */
 	private void pollerWith(Executor scheduler) {
 		JobPoller poller = this.registry.addFromCode(JOB, LOCK);
 		poller.job().origin().calledFrom(this.decorator.withoutScheduler(null, () -> {

@@ -36,7 +36,7 @@ final class Chronicle {
 	/** The times at which the store lost its data. */
 	final List<Instant> crashes = new ArrayList<>();
 
-	/** The times at which the store lost its locks, but kept its texts. */
+	/** The times at which the store lost its locks, but kept its saved values. */
 	final List<Instant> lossesOfLocks = new ArrayList<>();
 
 	final List<Command> commands = new ArrayList<>();

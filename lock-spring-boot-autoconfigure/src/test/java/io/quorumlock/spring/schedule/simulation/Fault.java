@@ -47,10 +47,12 @@ enum Fault {
 	 */
 	REFRESH(0.35),
 
-	/** Restarts the store without its locks, but with its texts. */
+	/** Restarts the store without its locks, but with its saved values. */
 	FAILOVER(0.25),
 
-	/** Kills all instances while the store loses its locks, but keeps its texts. */
+	/**
+	 * Kills all instances while the store loses its locks, but keeps its saved values.
+	 */
 	BLACKOUT(0.2);
 
 	/** The share of the histories in which the fault occurs. */

@@ -131,7 +131,7 @@ final class HistoryRules {
 	/** Finished work appears in the history, and a failure appears as one. */
 	private void requireShown(Execution execution) {
 		if (this.chronicle.isCutShort(execution) || execution.endedAt().isAfter(this.end.minus(RECOVERED))
-				|| !isWatched(execution)) {
+				|| !isObserved(execution)) {
 			return;
 		}
 		List<HistoryEntry.Outcome> shown = this.entries.stream()
@@ -173,7 +173,7 @@ final class HistoryRules {
 	}
 
 	/** Returns whether the store kept its data until the operator had time to look. */
-	private boolean isWatched(Execution execution) {
+	private boolean isObserved(Execution execution) {
 		Instant from = execution.dueAt().minusSeconds(1);
 		if (this.job.hasItems()) {
 			return !this.chronicle.hasCrashed(from, this.end);
@@ -221,7 +221,7 @@ final class HistoryRules {
 							|| (entry.outcome() == HistoryEntry.Outcome.SKIPPED && isInGapFrom(entry.dueAt(), time)));
 		Violation.unless(
 				hasRun || isShown || wasLostWhileOpen(time)
-						|| (!this.job.hasItems() && !isWatched(next) && !this.job.catchesUp()),
+						|| (!this.job.hasItems() && !isObserved(next) && !this.job.catchesUp()),
 				next.startedAt(), "Lost: %s has not run for %s, and nothing shows it", this.job.job(), time);
 	}
 

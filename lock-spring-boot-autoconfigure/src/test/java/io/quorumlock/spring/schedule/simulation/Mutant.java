@@ -55,7 +55,7 @@ enum Mutant {
 	REFRESH_APPLIES_TO_THE_PAST("polling.CurrentSchedule#renewRegister", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
 			Fault.REFRESH),
 
-	REFRESH_KEEPS_THE_LEGACY_KEYS("repository.JobRepository#follow", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
+	REFRESH_KEEPS_THE_PREVIOUS_KEYS("repository.JobRepository#follow", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
 			Fault.REFRESH, Fault.RENAME),
 
 	RUNS_ARE_LOST_WITH_THE_LOCKS("simulation.SimulatedStore#keepsRuns", FixedValue.value(false), "Forgotten",

@@ -82,7 +82,7 @@ final class RandomHistory implements AutoCloseable {
 					&& this.jobs.stream().anyMatch((job) -> job.isCallWithItems(next) && job.isCallWithItems(other));
 			Violation.unless(!isSameMethod, next.startedAt(), "Overlap: %s begins during %s", next, other);
 			if (!isCall && other.what().replace(":index", "").equals(lock)) {
-				// A stall can come between the library's last look at the lease and the
+				// A stall can come between the library's last check of the lease and the
 				// work
 				Violation.unless(!other.lease().isHeld() || !next.lease().isHeld(), next.startedAt(),
 						"Overlap: %s begins during %s", next, other);

@@ -73,7 +73,9 @@ final class SimulatedStore {
 				|| operation instanceof Operation.QueryStatus || operation instanceof Operation.Close;
 	}
 
-	/** Refuses saves at once, as a database does whose table of texts is locked. */
+	/**
+	 * Refuses saves at once, as a database does whose table of saved values is locked.
+	 */
 	void refuseSaves(Duration time) {
 		this.refusesSavesUntil = this.world.now() + time.toNanos();
 	}
@@ -102,7 +104,9 @@ final class SimulatedStore {
 		});
 	}
 
-	/** Goes down, and comes back with nothing but the saved texts, as PostgreSQL does. */
+	/**
+	 * Goes down, and comes back with nothing but the saved values, as PostgreSQL does.
+	 */
 	void loseLocks(Duration time) {
 		goDown(time);
 		this.nodes.forEach((node) -> {

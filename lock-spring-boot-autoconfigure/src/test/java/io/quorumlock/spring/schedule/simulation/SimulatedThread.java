@@ -9,7 +9,7 @@ import java.util.function.ObjLongConsumer;
 /** A real thread that runs only while it has the {@linkplain Turns turn}. */
 final class SimulatedThread extends Thread implements ObjLongConsumer<Object> {
 
-	/** Stands in for the timeout of a wait that not even an interrupt ends. */
+	/** Replaces the timeout of a wait that not even an interrupt ends. */
 	static final long UNINTERRUPTIBLY = -1;
 
 	private final Turns turns;

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for the texts that jobs save, with seeded random values. */
+/** Tests for the values that jobs save, with seeded random values. */
 class SavedValuesTests {
 
 	private static final Instant NOW = Instant.parse("2030-01-31T06:00:00Z");
