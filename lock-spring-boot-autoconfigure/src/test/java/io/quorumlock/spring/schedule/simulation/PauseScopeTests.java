@@ -8,7 +8,8 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.job.JobName;
 import io.quorumlock.node.Operation;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.stored.JobPause;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -66,9 +67,7 @@ class PauseScopeTests extends AbstractScenarioTests {
 		Instance west = start(Locked.class, "west");
 		String method = east.status("sync").name();
 		String text = new JobPause(at("08:00"), null, "old").text();
-		east.run(() -> east.bean(JobCoordinator.class)
-			.host()
-			.store()
+		east.run(() -> JobStore.of(east.bean(QuorumLockManager.class).engine())
 			.locked(List.of(method),
 					(leases) -> leases.apply(method)
 						.checkpoint("pause")
