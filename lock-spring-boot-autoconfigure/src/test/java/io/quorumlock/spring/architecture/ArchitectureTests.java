@@ -62,7 +62,8 @@ class ArchitectureTests {
 		check(slices().matching("io.quorumlock.(**)")
 			.should()
 			.beFreeOfCycles()
-			.ignoreDependency(ScheduledRun.class, RunScope.class));
+			.ignoreDependency(ScheduledRun.class, RunScope.class)
+			.ignoreDependency(ScheduledRun.class, RunScope.Carrier.class));
 	}
 
 	/**
