@@ -3,7 +3,6 @@ package com.example.bank;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -12,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Phaser;
 
 import com.example.bank.Teller.Way;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.reads.EarlierReads;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.PostgresDatabase;
@@ -175,7 +175,7 @@ class CanILoseAnUpdateTests {
 		for (ConfigurableApplicationContext instance : this.instances) {
 			// Each way has to earn its own warning, as if the application had just
 			// started
-			((Set<?>) ReflectionTestUtils.getField(instance.getBean(EarlierReads.class), "warned")).clear();
+			((WarnOnce) ReflectionTestUtils.getField(instance.getBean(EarlierReads.class), "warnOnce")).reset();
 			instance.getBean(Teller.class).meanwhile = bothHaveRead::arriveAndAwaitAdvance;
 			deposits.add(Executors.callable(() -> deposit(instance, way)));
 		}

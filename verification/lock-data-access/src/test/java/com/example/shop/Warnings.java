@@ -2,12 +2,12 @@ package com.example.shop;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.reads.EarlierReads;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +30,7 @@ final class Warnings extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 	private final List<String> messages = new ArrayList<>();
 
 	Warnings(ApplicationContext application) {
-		((Set<?>) ReflectionTestUtils.getField(application.getBean(EarlierReads.class), "warned")).clear();
+		((WarnOnce) ReflectionTestUtils.getField(application.getBean(EarlierReads.class), "warnOnce")).reset();
 		start();
 		this.library.addAppender(this);
 		this.library.setAdditive(false);
