@@ -11,6 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
+import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
@@ -153,6 +154,21 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	 */
 	public @Nullable CompletableFuture<Void> firstAttempt(String role) {
 		return view(role).campaign.firstAttempt.outcome();
+	}
+
+	/**
+	 * Does what {@link Leadership#enter()} does, for work that is
+	 * {@linkplain LeaderGate#enter(boolean) continuous}. Internal: may change in any
+	 * version.
+	 * @param leadership a role of any election. Only this class tells such work apart
+	 * @return a work lease, or {@code null} if this instance does not lead
+	 */
+	public static @Nullable Lease enterContinuous(Leadership leadership) {
+		if (leadership instanceof CampaignLeadership own) {
+			LeaderGate gate = own.gate();
+			return (gate != null) ? gate.enter(true) : null;
+		}
+		return leadership.enter().orElse(null);
 	}
 
 	@Override

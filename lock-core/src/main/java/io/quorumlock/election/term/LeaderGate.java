@@ -28,7 +28,10 @@ public class LeaderGate {
 	/** The number of work leases that have not been returned. */
 	private final AtomicInteger inFlight = new AtomicInteger();
 
-	private volatile boolean open;
+	/**
+	 * Whether the gate has been opened and not closed since, even if the lease is lost.
+	 */
+	volatile boolean open;
 
 	private volatile boolean cancelled;
 
@@ -56,14 +59,6 @@ public class LeaderGate {
 		return this.open && this.lease.isHeld();
 	}
 
-	/**
-	 * Returns whether the gate has been opened and not closed since. Unlike
-	 * {@link #isOpen()}, this ignores whether the lease is still held.
-	 */
-	public boolean isMarkedOpen() {
-		return this.open;
-	}
-
 	void open() {
 		this.open = true;
 	}
@@ -76,10 +71,20 @@ public class LeaderGate {
 	 * Returns a work lease for one piece of work, or {@code null} if the gate is closed.
 	 */
 	public @Nullable Lease enter() {
+		return enter(false);
+	}
+
+	/**
+	 * Does the same for work of either kind.
+	 * @param continuous whether the work goes on until the leader steps down, and then
+	 * ends by itself, as a message listener does. There is no point in waiting for the
+	 * end of such work before stepping down
+	 */
+	public @Nullable Lease enter(boolean continuous) {
 		if (!isOpen()) {
 			return null;
 		}
-		WorkLease work = new WorkLease(this, this.inFlight.incrementAndGet());
+		WorkLease work = new WorkLease(this, this.inFlight.incrementAndGet(), continuous);
 		this.workLeases.add(work);
 		// If another thread is closing the gate, either it sees this work lease, or this
 		// thread sees the closed gate. This does not depend on clocks
@@ -101,18 +106,7 @@ public class LeaderGate {
 	}
 
 	/**
-	 * Declares that the work of a work lease goes on until the leader steps down, and
-	 * then ends by itself, as a message listener does. There is no point in waiting for
-	 * the end of such work before stepping down.
-	 */
-	public static void markContinuous(Lease workLease) {
-		if (workLease instanceof WorkLease own) {
-			own.markContinuous();
-		}
-	}
-
-	/**
-	 * Returns whether any work is in progress that is not {@linkplain #markContinuous
+	 * Returns whether any work is in progress that is not {@linkplain #enter(boolean)
 	 * continuous}. Stepping down would cancel such work if it outlasts the drain timeout.
 	 */
 	public boolean isBusy() {

@@ -34,15 +34,12 @@ final class WorkLease implements Lease {
 	private volatile State state = State.HELD;
 
 	/** Whether the work goes on until the leader steps down, and then ends by itself. */
-	private volatile boolean continuous;
+	private final boolean continuous;
 
-	WorkLease(LeaderGate gate, int number) {
+	WorkLease(LeaderGate gate, int number, boolean continuous) {
 		this.gate = gate;
 		this.number = number;
-	}
-
-	void markContinuous() {
-		this.continuous = true;
+		this.continuous = continuous;
 	}
 
 	boolean isContinuous() {

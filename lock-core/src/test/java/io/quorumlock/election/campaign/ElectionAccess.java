@@ -8,6 +8,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.term.LeaderGate;
+import io.quorumlock.election.term.LeaderGateAccess;
 import io.quorumlock.election.term.LeadershipListener;
 import io.quorumlock.election.term.RoleEvents;
 import io.quorumlock.election.term.RoleSettings;
@@ -62,7 +63,7 @@ public final class ElectionAccess {
 	 */
 	public static boolean isOpen(Leadership leadership, Ticker ticker) {
 		LeaderGate gate = ((CampaignLeadership) leadership).gate();
-		return gate != null && gate.isMarkedOpen() && EngineAccess.wouldBeHeld(gate.lease(), ticker);
+		return gate != null && LeaderGateAccess.isMarkedOpen(gate) && EngineAccess.wouldBeHeld(gate.lease(), ticker);
 	}
 
 	/**

@@ -4,11 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import io.quorumlock.Lease;
+import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipGranted;
-import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
@@ -75,17 +77,21 @@ class SpreadTests {
 
 	@Test
 	void continuousWorkDoesNotKeepARoleInPlace() {
-		beginWorkAndAddAnInstance().forEach(LeaderGate::markContinuous);
+		beginWorkAndAddAnInstance(QuorumLeaderElection::enterContinuous);
 		this.cluster.pass(Duration.ofMinutes(3));
 		assertThat(rolesLed()).containsExactly(1L, 1L);
 	}
 
 	private List<Lease> beginWorkAndAddAnInstance() {
+		return beginWorkAndAddAnInstance((leadership) -> leadership.enter().orElseThrow());
+	}
+
+	private List<Lease> beginWorkAndAddAnInstance(Function<Leadership, Lease> enter) {
 		List<String> roles = ROLES.subList(0, 2);
 		TestCandidate first = start(RoleSettings.defaults(), roles);
 		this.cluster.pass(Duration.ofSeconds(5));
 		start(RoleSettings.defaults(), roles);
-		return roles.stream().map((role) -> first.election.leadership(role).enter().orElseThrow()).toList();
+		return roles.stream().map(first.election::leadership).map(enter).map(Objects::requireNonNull).toList();
 	}
 
 	@Test

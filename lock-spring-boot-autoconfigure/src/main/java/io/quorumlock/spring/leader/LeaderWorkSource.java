@@ -16,7 +16,6 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
-import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LeaseSource;
@@ -67,11 +66,8 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 	}
 
 	private @Nullable Lease enter(Leadership leadership) {
-		Lease workLease = leadership.enter().orElse(null);
-		if (workLease != null && this.definition.isContinuous()) {
-			LeaderGate.markContinuous(workLease);
-		}
-		return workLease;
+		return this.definition.isContinuous() ? QuorumLeaderElection.enterContinuous(leadership)
+				: leadership.enter().orElse(null);
 	}
 
 	/**

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.election.Leadership;
-import io.quorumlock.election.term.LeaderGate;
+import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import org.jspecify.annotations.Nullable;
@@ -49,9 +49,8 @@ final class ContainerWorkLease {
 	 */
 	synchronized boolean keep() {
 		if (!this.kept) {
-			Lease workLease = this.leadership.get().enter().orElse(null);
+			Lease workLease = QuorumLeaderElection.enterContinuous(this.leadership.get());
 			if (workLease != null) {
-				LeaderGate.markContinuous(workLease);
 				this.shared = new SharedLease(this, workLease);
 				this.kept = true;
 				workLease.onLost(this.onLost);
