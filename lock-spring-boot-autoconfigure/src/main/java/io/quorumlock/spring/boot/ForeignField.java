@@ -4,7 +4,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +19,7 @@ import org.springframework.util.ReflectionUtils;
  * <p>
  * Each constant names the field and the classes that are known to have it. A field is
  * found by its name alone, so that it is also found in similar classes of an application.
+ * If one of the known classes lacks its field, any access warns of the {@link #loss()}.
  */
 public enum ForeignField {
 
@@ -154,6 +154,10 @@ public enum ForeignField {
 	/** The lock that guards the connections that Druid watches. */
 	DRUID_ACTIVE_LOCK("activeConnectionLock", "com.alibaba.druid.pool.DruidAbstractDataSource");
 
+	/** What is lost if the library cannot set a connection of a pool aside. */
+	public static final String PINNING_LOSS = "The pool may run short of connections, or end those that are kept for "
+			+ "locks as leaks";
+
 	private final String fieldName;
 
 	@SuppressWarnings("ImmutableEnumChecker")
@@ -168,15 +172,14 @@ public enum ForeignField {
 		return this.fieldName;
 	}
 
-	List<String> owners() {
-		return this.owners;
-	}
-
 	/**
 	 * Returns the type of this field in a class, or {@code null} if the class lacks it.
 	 */
 	public @Nullable Class<?> typeIn(Class<?> owner) {
 		Field field = ReflectionUtils.findField(owner, this.fieldName);
+		if (field == null) {
+			warnIfKnown(owner);
+		}
 		return (field != null) ? field.getType() : null;
 	}
 
@@ -184,18 +187,80 @@ public enum ForeignField {
 	 * Returns the value, or {@code null} if the field is empty, missing or inaccessible.
 	 */
 	public @Nullable Object read(Object target) {
-		Field field = ReflectionUtils.findField(target.getClass(), this.fieldName);
-		return (field != null && field.trySetAccessible()) ? ReflectionUtils.getField(field, target) : null;
+		return read(target, Object.class);
+	}
+
+	/** Does the same, and takes a field of another type for missing. */
+	public <T> @Nullable T read(Object target, Class<T> type) {
+		Field field = find(target.getClass(), type);
+		if (field == null) {
+			warnIfKnown(target.getClass());
+			return null;
+		}
+		return type.cast(ReflectionUtils.getField(field, target));
 	}
 
 	/**
 	 * Reads the field of the given class, even if a subclass has a field of the same
-	 * name. Fails if the field is missing or inaccessible.
+	 * name.
+	 * @throws NoSuchFieldError if the field is missing, inaccessible or of another type
 	 */
-	public @Nullable Object readRequired(Class<?> owner, Object target) {
-		Field field = Objects.requireNonNull(ReflectionUtils.findField(owner, this.fieldName), this.fieldName);
-		ReflectionUtils.makeAccessible(field);
-		return ReflectionUtils.getField(field, target);
+	public <T> @Nullable T readRequired(Class<?> owner, Object target, Class<T> type) {
+		Field field = find(owner, type);
+		if (field == null) {
+			throw new NoSuchFieldError(owner.getName() + "." + this.fieldName);
+		}
+		return type.cast(ReflectionUtils.getField(field, target));
+	}
+
+	private @Nullable Field find(Class<?> owner, Class<?> type) {
+		Field field = ReflectionUtils.findField(owner, this.fieldName);
+		return (field != null && ClassUtils.isAssignable(type, field.getType()) && field.trySetAccessible()) ? field
+				: null;
+	}
+
+	private void warnIfKnown(Class<?> type) {
+		String loss = loss();
+		for (Class<?> each = type; loss != null && each != null; each = each.getSuperclass()) {
+			if (this.owners.contains(each.getName())) {
+				LibraryChange.warn(loss, "the field '" + this.fieldName + "' of " + each.getName() + " cannot be read");
+			}
+		}
+	}
+
+	/**
+	 * Returns what no longer works without this field, or {@code null} for no warning.
+	 */
+	private @Nullable String loss() {
+		return switch (this) {
+			case SCHEDULER_DECORATOR, SCHEDULER_DELEGATE -> "Jobs may run without the TaskDecorator of their scheduler";
+			case CRON_ZONE -> "The scheduled times of jobs with a CronTrigger cannot be worked out in advance";
+			case KAFKA_LISTENER_CONSUMER ->
+				"An asynchronous @LeaderOnly listener may lose failed records in a hand-over";
+			case RABBIT_FORCE_STOP -> "A @LeaderOnly listener ignores forceStop, and finishes its prefetched messages";
+			case RABBIT_SHUTDOWN_TIMEOUT ->
+				"A hand-over ignores the shutdownTimeout of a @LeaderOnly listener, and may interrupt it too early";
+			case RABBIT_FORCE_CLOSE -> "A @LeaderOnly listener that hangs may keep its messages from the next leader";
+			case RABBIT_BATCH_SIZE, RABBIT_RECEIVE_TIMEOUT ->
+				"A hand-over may return the last batch of a @LeaderOnly listener to its queue, which counts toward the "
+						+ "delivery limit";
+			case MONGO_CLIENT, MONGO_REACTIVE_CLIENT, MONGO_DATABASE ->
+				"Unless 'lock.nodes' lists the URI of their database, this instance may keep its locks in another "
+						+ "MongoDB database than the other instances";
+			case REDIS_CACHE_ASYNCHRONOUS ->
+				"There is no warning if a Redis cache is written only after the lock is released";
+			case C3P0_CLOSED -> "The locks stay in the previous database if the application replaces its pool";
+			case HIKARI_ENTRY, HIKARI_PHYSICAL, HIKARI_POOL, HIKARI_CONFIG, TOMCAT_ENTRY, TOMCAT_POOL, DBCP2_POOL,
+					C3P0_ENTRY, C3P0_PHYSICAL, C3P0_EVENTS, C3P0_LISTENERS, C3P0_POOL, C3P0_RESOURCES, DRUID_ENTRY,
+					DRUID_POOL, DRUID_ACTIVE, DRUID_ACTIVE_LOCK ->
+				PINNING_LOSS;
+			// Without one of these, the listener does not start, and says why
+			case KAFKA_ERROR_HANDLER, KAFKA_CONSUMER_FACTORY, RABBIT_ERROR_HANDLER, RABBIT_ADVICE_CHAIN,
+					JMS_TRANSACTION_MANAGER ->
+				null;
+			// Without one of these, the library connects in another way, which is as safe
+			case DATASOURCE_PROXY_TARGET, P6SPY_TARGET, OPEN_TELEMETRY_TARGET, HIKARI_STATE, TOMCAT_RUNNING -> null;
+		};
 	}
 
 	/** Registers this field for a native image, if the application has its library. */

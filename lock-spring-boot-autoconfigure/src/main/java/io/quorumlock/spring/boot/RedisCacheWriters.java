@@ -21,7 +21,7 @@ public final class RedisCacheWriters {
 	 */
 	public static boolean isAsynchronous(Object nativeCache) {
 		return nativeCache instanceof RedisCacheWriter writer && writer.supportsAsyncRetrieve()
-				&& Boolean.TRUE.equals(ForeignField.REDIS_CACHE_ASYNCHRONOUS.read(writer));
+				&& Boolean.TRUE.equals(ForeignField.REDIS_CACHE_ASYNCHRONOUS.read(writer, Boolean.class));
 	}
 
 }

@@ -34,6 +34,7 @@ final class AgroalConnections {
 			return true;
 		}
 		catch (RuntimeException ex) {
+			ReflectiveObject.warnIfMissing(ex, "The pool may lose a connection that was aborted, or hand it out again");
 			return false;
 		}
 	}

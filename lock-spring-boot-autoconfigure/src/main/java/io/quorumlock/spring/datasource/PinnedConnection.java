@@ -67,6 +67,7 @@ abstract class PinnedConnection {
 			}
 		}
 		catch (SQLException | RuntimeException ex) {
+			ReflectiveObject.warnIfMissing(ex, ForeignField.PINNING_LOSS);
 			logger.debug("This version of the pool cannot set a connection aside: {}", ex.getClass().getName());
 		}
 		return null;

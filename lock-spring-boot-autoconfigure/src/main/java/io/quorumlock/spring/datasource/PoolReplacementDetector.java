@@ -107,7 +107,7 @@ final class PoolReplacementDetector {
 			return () -> running == null || ForeignField.TOMCAT_RUNNING.read(pool) != running;
 		}
 		if (reflected.is(PoolOpeners.C3P0)) {
-			return () -> Boolean.TRUE.equals(ForeignField.C3P0_CLOSED.read(pool));
+			return () -> Boolean.TRUE.equals(ForeignField.C3P0_CLOSED.read(pool, Boolean.class));
 		}
 		return reflected.flag("isClosed");
 	}

@@ -8,6 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.ForeignField;
+import io.quorumlock.spring.boot.LibraryChange;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -65,7 +66,7 @@ final class ReflectiveObject {
 					}
 				}
 			}
-			throw new NoSuchMethodException(name);
+			throw new NoSuchMethodException(this.target.getClass().getName() + " lacks the method " + name);
 		}
 		catch (LinkageError ex) {
 			throw new IllegalStateException(ex);
@@ -97,6 +98,13 @@ final class ReflectiveObject {
 
 	<T> T as(Class<T> type) {
 		return type.cast(this.target);
+	}
+
+	/** Warns of a loss if a call has failed because its method is missing. */
+	static void warnIfMissing(Exception failure, String loss) {
+		if (failure.getCause() instanceof NoSuchMethodException missing) {
+			LibraryChange.warn(loss, String.valueOf(missing.getMessage()));
+		}
 	}
 
 	private ReflectiveObject required(@Nullable Object value, String name) {

@@ -3,6 +3,8 @@ package io.quorumlock.spring.listener;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
+import io.quorumlock.spring.boot.LibraryChange;
+
 import org.springframework.context.SmartLifecycle;
 
 /** The container of a Kafka, RabbitMQ or JMS listener. */
@@ -36,7 +38,15 @@ record BrokerContainer(LeaderListener listener, SmartLifecycle lifecycle, boolea
 
 	@Override
 	public void stop(Runnable callback) {
-		this.broker.stop(this.lifecycle, callback);
+		try {
+			this.broker.stop(this.lifecycle, callback);
+		}
+		catch (LinkageError ex) {
+			LibraryChange.warn(
+					"A hand-over may return the prefetched messages of a @LeaderOnly listener to their queue",
+					ex.toString(), ex);
+			this.lifecycle.stop(callback);
+		}
 	}
 
 	@Override

@@ -327,7 +327,7 @@ final class ContainerControl {
 			this.startFailedAt = null;
 			this.wasRunning = true;
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | LinkageError ex) {
 			logger.atError()
 				.addKeyValue("role", role())
 				.setCause(ex)

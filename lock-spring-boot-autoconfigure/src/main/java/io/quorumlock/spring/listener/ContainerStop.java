@@ -61,7 +61,7 @@ final class ContainerStop {
 		try {
 			this.container.stop(report);
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | LinkageError ex) {
 			logger.atWarn()
 				.addKeyValue("role", this.container.role())
 				.setCause(ex)

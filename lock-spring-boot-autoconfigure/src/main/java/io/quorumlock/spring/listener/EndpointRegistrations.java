@@ -4,18 +4,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.quorumlock.spring.boot.LibraryChange;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.SmartApplicationListener;
 
 /**
  * Sees each listener endpoint on its way into the application's registry, and hands the
@@ -24,6 +28,10 @@ import org.springframework.context.event.ContextRefreshedEvent;
  * <p>
  * The registry is watched through a proxy rather than a subclass, because the signatures
  * of Spring AMQP's registry differ between the supported versions.
+ * <p>
+ * A later version of a messaging library may lack something that a {@link BrokerAdapter}
+ * uses. The {@link LinkageError} then costs only the {@code @LeaderOnly} listeners: they
+ * are not registered, so that nothing can start them without their guards.
  */
 public final class EndpointRegistrations implements ApplicationListener<ContextRefreshedEvent> {
 
@@ -35,19 +43,19 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 
 	private final BooleanSupplier hasRoles;
 
-	private final ApplicationContext context;
+	private final ConfigurableApplicationContext context;
 
 	private final List<Runnable> afterRefresh = new ArrayList<>();
 
 	private boolean refreshed;
 
 	/**
-	 * Creates an instance that watches no registry yet.
+	 * Creates an instance that intercepts no registry yet.
 	 * @param hasRoles whether any bean has a {@code @LeaderOnly} method. If none has, the
 	 * registries are left alone
 	 */
 	public EndpointRegistrations(RoleContainers containers, LeaderDefinitionReader reader, BooleanSupplier hasRoles,
-			ApplicationContext context) {
+			ConfigurableApplicationContext context) {
 		this.containers = containers;
 		this.reader = reader;
 		this.hasRoles = hasRoles;
@@ -55,45 +63,81 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 	}
 
 	/**
+	 * Runs the step that gives a registrar the result of {@link #watch}, unless the
+	 * application has no role. If that step cannot be linked, no container can be held
+	 * back, so an application with a {@code @LeaderOnly} listener fails to start.
+	 * @param packagePrefix the package of the messaging library
+	 */
+	void attach(String packagePrefix, Runnable step) {
+		try {
+			if (this.hasRoles.getAsBoolean()) {
+				step.run();
+			}
+		}
+		catch (LinkageError ex) {
+			for (String name : this.context.getBeanDefinitionNames()) {
+				Class<?> type = this.context.getType(name, false);
+				if (type != null && LeaderListener.isDeclaredIn(type, packagePrefix)) {
+					throw new IllegalStateException("@LeaderOnly cannot keep the listeners of the bean '" + name
+							+ "' from starting with this version of their messaging library. " + LibraryChange.REMEDY,
+							ex);
+				}
+			}
+			logger.debug("Could not intercept the listeners of {}, none of which is @LeaderOnly", packagePrefix, ex);
+		}
+	}
+
+	/**
+	 * Passes the events of a messaging library to a consumer, on the thread that
+	 * publishes them. No bean listens for them, because it would need their class in
+	 * every application.
+	 */
+	<E extends ApplicationEvent> void listen(Class<E> type, Consumer<E> consumer) {
+		this.context.addApplicationListener(new EventForwarder<>(type, consumer));
+	}
+
+	/**
 	 * Returns the registry that a registrar should use from now on.
 	 * @param configured the registry that the application has set on the registrar
 	 * @param beanName the name of the default registry
-	 * @return a proxy for the application's registry, or {@code configured} if there is
-	 * nothing to watch
+	 * @return a proxy for the application's registry, or {@code null} if it has none
 	 */
 	<R extends SmartLifecycle> @Nullable R watch(Class<R> type, @Nullable R configured, String beanName,
 			Supplier<BrokerAdapter> brokers) {
-		if (!this.hasRoles.getAsBoolean() || (configured == null && !this.context.containsBean(beanName))) {
-			return configured;
+		if (configured == null && !this.context.containsBean(beanName)) {
+			return null;
 		}
 		R registry = (configured != null) ? configured : this.context.getBean(beanName, type);
+		// Only the methods that register an endpoint have several parameters, whatever
+		// their names are
 		return type.cast(ListenerProxies.around(type, registry,
-				(call) -> call.getMethod().getName().equals("registerListenerContainer")
-						? register(call, registry, brokers.get()) : call.proceed()));
+				(call) -> (call.getArguments().length > 1) ? register(call, registry, brokers) : call.proceed()));
 	}
 
-	private @Nullable Object register(MethodInvocation call, SmartLifecycle registry, BrokerAdapter broker)
+	private @Nullable Object register(MethodInvocation call, SmartLifecycle registry, Supplier<BrokerAdapter> brokers)
 			throws Throwable {
-		@Nullable Object[] arguments = call.getArguments();
-		Object endpoint = arguments[0];
-		Object factory = arguments[1];
-		BrokerAdapter.Listener target = (endpoint != null) ? broker.listenerOf(endpoint) : null;
-		LeaderListener listener = (target != null) ? LeaderListener.of(target, this.reader) : null;
-		if (endpoint == null || factory == null || listener == null) {
+		Object endpoint = call.getArguments()[0];
+		Object factory = call.getArguments()[1];
+		if (endpoint == null || factory == null) {
 			return call.proceed();
 		}
-		Registration registration = new Registration(listener, registry, broker);
-		broker.prepareEndpoint(endpoint, listener, () -> registration.thread().control());
-		arguments[1] = ListenerProxies.around(call.getMethod().getParameterTypes()[1], factory,
-				(creation) -> registration.created(creation.proceed()));
-		if (arguments.length > 2) {
-			// Clear startImmediately, or a listener that is registered late would start
-			// on a follower
-			arguments[2] = false;
+		BrokerAdapter broker;
+		BrokerAdapter.Listener target;
+		try {
+			broker = brokers.get();
+			target = broker.listenerOf(endpoint);
 		}
-		Object result = call.proceed();
-		registration.end();
-		return result;
+		catch (LinkageError ex) {
+			LeaderListener found = LeaderListener.ofUnknown(endpoint, this.reader);
+			if (found == null) {
+				return call.proceed();
+			}
+			this.containers.addUnguarded(found, ex);
+			return null;
+		}
+		LeaderListener listener = (target != null) ? LeaderListener.of(target, this.reader) : null;
+		return (listener != null) ? new Registration(listener, registry, broker).run(call, endpoint, factory)
+				: call.proceed();
 	}
 
 	/**
@@ -136,18 +180,58 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 			this.broker = broker;
 		}
 
-		@Nullable Object created(@Nullable Object result) {
+		@Nullable Object run(MethodInvocation call, Object endpoint, Object factory) throws Throwable {
+			@Nullable Object[] arguments = call.getArguments();
+			Object result;
+			try {
+				this.broker.prepareEndpoint(endpoint, this.listener, () -> thread().control());
+				arguments[1] = ListenerProxies.around(call.getMethod().getParameterTypes()[1], factory,
+						(creation) -> created(creation.proceed()));
+				if (arguments.length > 2) {
+					// Clear startImmediately, or a listener that is registered late would
+					// start on a follower
+					arguments[2] = false;
+				}
+				result = call.proceed();
+			}
+			catch (LinkageError ex) {
+				if (this.thread != null) {
+					// The registry may already have the container, and would start it
+					throw ex;
+				}
+				EndpointRegistrations.this.containers.addUnguarded(this.listener, ex);
+				return null;
+			}
+			end();
+			return result;
+		}
+
+		private @Nullable Object created(@Nullable Object result) {
 			if (result instanceof SmartLifecycle container) {
 				RoleContainers all = EndpointRegistrations.this.containers;
 				ControlThread created = all.create(new BrokerContainer(this.listener, container,
 						container.isAutoStartup(), this.broker, this.registry, all::applicationRuns));
 				this.broker.prepare(container, created.control());
+				link(container);
 				this.thread = created;
 			}
 			return result;
 		}
 
-		void end() {
+		/**
+		 * Makes the harmless calls that follow later, so that a {@link LinkageError}
+		 * occurs before the registry has the container.
+		 */
+		private void link(SmartLifecycle container) {
+			this.broker.inspect(container, (warning) -> {
+			});
+			this.broker.acknowledgesManually(container, this.listener);
+			this.broker.setAutoStartup(container, container.isAutoStartup());
+			this.broker.takesMessages(container);
+			this.broker.hasFailed(container);
+		}
+
+		private void end() {
 			SmartLifecycle container = (SmartLifecycle) thread().control().container().lifecycle();
 			this.broker.inspect(container,
 					(warning) -> logger.atWarn()
@@ -162,6 +246,27 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 
 		ControlThread thread() {
 			return Objects.requireNonNull(this.thread, "The registry has not created a container");
+		}
+
+	}
+
+	private record EventForwarder<E extends ApplicationEvent>(Class<E> type,
+			Consumer<E> consumer) implements SmartApplicationListener {
+
+		@Override
+		public boolean supportsEventType(Class<? extends ApplicationEvent> eventType) {
+			return this.type.isAssignableFrom(eventType);
+		}
+
+		@Override
+		public void onApplicationEvent(ApplicationEvent event) {
+			this.consumer.accept(this.type.cast(event));
+		}
+
+		/** Only the thread that publishes an event may use its Kafka consumer. */
+		@Override
+		public boolean supportsAsyncExecution() {
+			return false;
 		}
 
 	}

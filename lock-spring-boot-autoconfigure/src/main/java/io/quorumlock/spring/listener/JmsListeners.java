@@ -35,12 +35,14 @@ public final class JmsListeners implements JmsListenerConfigurer {
 
 	@Override
 	public void configureJmsListeners(JmsListenerEndpointRegistrar registrar) {
-		JmsListenerEndpointRegistry registry = this.registrations.watch(JmsListenerEndpointRegistry.class,
-				registrar.getEndpointRegistry(), JmsListenerConfigUtils.JMS_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME,
-				Jms::new);
-		if (registry != null) {
-			registrar.setEndpointRegistry(registry);
-		}
+		this.registrations.attach("org.springframework.jms.", () -> {
+			JmsListenerEndpointRegistry registry = this.registrations.watch(JmsListenerEndpointRegistry.class,
+					registrar.getEndpointRegistry(), JmsListenerConfigUtils.JMS_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME,
+					Jms::new);
+			if (registry != null) {
+				registrar.setEndpointRegistry(registry);
+			}
+		});
 	}
 
 	private static final class Jms implements BrokerAdapter {
@@ -62,8 +64,8 @@ public final class JmsListeners implements JmsListenerConfigurer {
 			int mode = polling.getSessionAcknowledgeMode();
 			if (!polling.isSessionTransacted()
 					&& (mode == Session.AUTO_ACKNOWLEDGE || mode == Session.DUPS_OK_ACKNOWLEDGE)
-					&& ListenerProxies.read(AbstractPollingMessageListenerContainer.class,
-							ForeignField.JMS_TRANSACTION_MANAGER, polling) == null) {
+					&& ForeignField.JMS_TRANSACTION_MANAGER.readRequired(AbstractPollingMessageListenerContainer.class,
+							polling, Object.class) == null) {
 				warnings.accept("can lose a message when the leader changes, because its session acknowledges each "
 						+ "message before the listener runs. Set spring.jms.listener.session.transacted=true, or call "
 						+ "setSessionTransacted(true) on its container factory");

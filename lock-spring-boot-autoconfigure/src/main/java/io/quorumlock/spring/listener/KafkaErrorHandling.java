@@ -2,9 +2,13 @@ package io.quorumlock.spring.listener;
 
 import java.lang.reflect.Method;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.ForeignField;
+import io.quorumlock.spring.boot.LibraryChange;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -18,6 +22,7 @@ import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.DeliveryAttemptAware;
 import org.springframework.kafka.listener.KafkaListenerErrorHandler;
+import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.messaging.Message;
@@ -58,6 +63,7 @@ final class KafkaErrorHandling implements MethodInterceptor {
 
 	@SuppressWarnings("unchecked")
 	<K, V> void guard(AbstractMessageListenerContainer<K, V> container) {
+		checkDecisions();
 		CommonErrorHandler handler = container.getCommonErrorHandler();
 		boolean transactional = isTransactional(container.getContainerProperties());
 		if (handler != null || !transactional) {
@@ -68,6 +74,27 @@ final class KafkaErrorHandling implements MethodInterceptor {
 			container.setAfterRollbackProcessor(
 					(AfterRollbackProcessor<K, V>) ListenerProxies.around(AfterRollbackProcessor.class,
 							container.getAfterRollbackProcessor(), this, DeliveryAttemptAware.class));
+		}
+	}
+
+	private static void checkDecisions() {
+		Set<String> missing = new TreeSet<>(DECISIONS);
+		Stream.of(CommonErrorHandler.class, AfterRollbackProcessor.class)
+			.flatMap((type) -> Stream.of(type.getMethods()))
+			.map(Method::getName)
+			.forEach(missing::remove);
+		if (!missing.isEmpty()) {
+			LibraryChange.warn("A @LeaderOnly listener may lose a record when the leader loses its role",
+					"the error handlers of Spring for Apache Kafka lack the methods " + missing);
+		}
+	}
+
+	/** Warns if {@link #handleQueuedFailures} would have no effect. */
+	static void checkQueuedFailures() {
+		Class<?> consumer = ForeignField.KAFKA_LISTENER_CONSUMER.typeIn(KafkaMessageListenerContainer.class);
+		if (consumer != null && ReflectionUtils.findMethod(consumer, HANDLE_QUEUED) == null) {
+			LibraryChange.warn("An asynchronous @LeaderOnly listener may lose failed records in a hand-over",
+					consumer.getName() + " lacks the method " + HANDLE_QUEUED);
 		}
 	}
 
@@ -142,7 +169,8 @@ final class KafkaErrorHandling implements MethodInterceptor {
 	 * @param own the handler that the listener names in its annotation, if any
 	 */
 	KafkaListenerErrorHandler ofListener(@Nullable KafkaListenerErrorHandler own) {
-		return new OfListener(own, this);
+		// A method reference is linked here, which is before the container starts
+		return new OfListener(own, this, Acknowledgment::isOutOfOrderCommit);
 	}
 
 	/**
@@ -160,8 +188,8 @@ final class KafkaErrorHandling implements MethodInterceptor {
 
 	// A handler returns null for "no reply", but the interface does not declare that
 	@SuppressWarnings("NullAway")
-	private record OfListener(@Nullable KafkaListenerErrorHandler own,
-			KafkaErrorHandling errors) implements KafkaListenerErrorHandler {
+	private record OfListener(@Nullable KafkaListenerErrorHandler own, KafkaErrorHandling errors,
+			Predicate<Acknowledgment> isOutOfOrder) implements KafkaListenerErrorHandler {
 
 		@Override
 		public Object handleError(Message<?> message, ListenerExecutionFailedException exception) {
@@ -173,7 +201,7 @@ final class KafkaErrorHandling implements MethodInterceptor {
 				@Nullable Consumer<?, ?> consumer, @Nullable Acknowledgment acknowledgment) {
 			ContainerControl control = this.errors.control.get();
 			boolean roleIsGone = control.handsBack();
-			if (acknowledgment != null && acknowledgment.isOutOfOrderCommit()) {
+			if (acknowledgment != null && this.isOutOfOrder.test(acknowledgment)) {
 				this.errors.asynchronous = true;
 				if (roleIsGone || !control.container().isRunning()) {
 					// Do not throw, because the record would then be acknowledged, and a

@@ -1,9 +1,7 @@
 package io.quorumlock.spring.listener;
 
 import java.util.EnumSet;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -13,7 +11,6 @@ import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.kafka.annotation.KafkaListenerConfigurer;
 import org.springframework.kafka.config.KafkaListenerConfigUtils;
@@ -32,10 +29,7 @@ import org.springframework.kafka.support.EndpointHandlerMethod;
 import org.springframework.kafka.support.EndpointHandlerMultiMethod;
 
 /** Makes the containers of Kafka listeners follow the leader. */
-public final class KafkaListeners implements KafkaListenerConfigurer, ApplicationListener<ConsumerStoppingEvent> {
-
-	/** The error handling of each container that follows the leader. */
-	private final Map<Object, KafkaErrorHandling> containers = new ConcurrentHashMap<>();
+public final class KafkaListeners implements KafkaListenerConfigurer {
 
 	private final EndpointRegistrations registrations;
 
@@ -48,26 +42,14 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 
 	@Override
 	public void configureKafkaListeners(KafkaListenerEndpointRegistrar registrar) {
-		KafkaListenerEndpointRegistry registry = this.registrations.watch(KafkaListenerEndpointRegistry.class,
-				registrar.getEndpointRegistry(), KafkaListenerConfigUtils.KAFKA_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME,
-				Kafka::new);
-		if (registry != null) {
-			registrar.setEndpointRegistry(registry);
-		}
-	}
-
-	@Override
-	public void onApplicationEvent(ConsumerStoppingEvent event) {
-		KafkaErrorHandling errors = this.containers.get(event.getContainer(Object.class));
-		if (errors != null) {
-			errors.handleQueuedFailures(event.getSource());
-		}
-	}
-
-	/** Only the thread that publishes the event may use its consumer. */
-	@Override
-	public boolean supportsAsyncExecution() {
-		return false;
+		this.registrations.attach("org.springframework.kafka.", () -> {
+			KafkaListenerEndpointRegistry registry = this.registrations.watch(KafkaListenerEndpointRegistry.class,
+					registrar.getEndpointRegistry(),
+					KafkaListenerConfigUtils.KAFKA_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME, Kafka::new);
+			if (registry != null) {
+				registrar.setEndpointRegistry(registry);
+			}
+		});
 	}
 
 	/**
@@ -107,11 +89,16 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 		@Override
 		public void prepareEndpoint(Object endpoint, LeaderListener listener, Supplier<ContainerControl> control) {
 			this.errors = new KafkaErrorHandling(control);
-			KafkaListenerErrorHandler own = (KafkaListenerErrorHandler) ListenerProxies
-				.read(MethodKafkaListenerEndpoint.class, ForeignField.KAFKA_ERROR_HANDLER, endpoint);
+			KafkaListenerErrorHandler own = ForeignField.KAFKA_ERROR_HANDLER
+				.readRequired(MethodKafkaListenerEndpoint.class, endpoint, KafkaListenerErrorHandler.class);
 			this.plain = own == null && !(endpoint instanceof MultiMethodKafkaListenerEndpoint);
-			if (own != null
-					|| listener.methods().stream().anyMatch((method) -> ReturnStyle.of(method) != ReturnStyle.DIRECT)) {
+			boolean asynchronous = listener.methods()
+				.stream()
+				.anyMatch((method) -> ReturnStyle.of(method) != ReturnStyle.DIRECT);
+			if (asynchronous) {
+				KafkaErrorHandling.checkQueuedFailures();
+			}
+			if (own != null || asynchronous) {
 				((MethodKafkaListenerEndpoint<?, ?>) endpoint).setErrorHandler(this.errors.ofListener(own));
 			}
 		}
@@ -123,8 +110,13 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 						&& !KafkaErrorHandling.isTransactional(kafka.getContainerProperties())) {
 					KafkaEarlyCommits.prevent(kafka);
 				}
-				Objects.requireNonNull(this.errors).guard(kafka);
-				KafkaListeners.this.containers.put(kafka, this.errors);
+				KafkaErrorHandling handling = Objects.requireNonNull(this.errors);
+				handling.guard(kafka);
+				KafkaListeners.this.registrations.listen(ConsumerStoppingEvent.class, (event) -> {
+					if (kafka.equals(event.getContainer(Object.class))) {
+						handling.handleQueuedFailures(event.getSource());
+					}
+				});
 				// With auto-commit, an immediate stop would commit the unhandled rest of
 				// the last poll
 				if (!commitsAutomatically(kafka)) {
@@ -160,8 +152,9 @@ public final class KafkaListeners implements KafkaListenerConfigurer, Applicatio
 		private static boolean commitsAutomatically(AbstractMessageListenerContainer<?, ?> container) {
 			String key = ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG;
 			Object value = container.getContainerProperties().getKafkaConsumerProperties().get(key);
-			if (value == null && ListenerProxies.read(AbstractMessageListenerContainer.class,
-					ForeignField.KAFKA_CONSUMER_FACTORY, container) instanceof ConsumerFactory<?, ?> consumers) {
+			ConsumerFactory<?, ?> consumers = ForeignField.KAFKA_CONSUMER_FACTORY
+				.readRequired(AbstractMessageListenerContainer.class, container, ConsumerFactory.class);
+			if (value == null && consumers != null) {
 				value = consumers.getConfigurationProperties().get(key);
 			}
 			return Boolean.parseBoolean(Objects.toString(value).strip());

@@ -4,8 +4,10 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.method.AnnotatedMethods;
 import io.quorumlock.spring.method.AnnotationLookup;
@@ -18,6 +20,8 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -50,6 +54,36 @@ record LeaderListener(String name, String role, List<Method> methods) {
 					+ "public methods. Make the method public, or put @LeaderOnly on it", name);
 		}
 		return null;
+	}
+
+	/**
+	 * Does the same for an endpoint that its {@link BrokerAdapter} cannot read. It
+	 * searches the fields of the endpoint, and one level further, because the endpoint of
+	 * a retry topic refers to its bean indirectly.
+	 */
+	static @Nullable LeaderListener ofUnknown(Object endpoint, LeaderDefinitionReader reader) {
+		List<Object> parts = ForeignField.referencesOf(endpoint);
+		Method method = parts.stream()
+			.filter(Method.class::isInstance)
+			.map(Method.class::cast)
+			.findFirst()
+			.orElse(null);
+		return Stream.concat(parts.stream(), parts.stream().flatMap((part) -> ForeignField.referencesOf(part).stream()))
+			.filter((bean) -> method == null || method.getDeclaringClass().isInstance(bean))
+			.flatMap((bean) -> Stream.ofNullable(of(new BrokerAdapter.Listener(bean, method), reader)))
+			.findFirst()
+			.orElse(null);
+	}
+
+	/**
+	 * Returns whether a class has a {@code @LeaderOnly} method with an annotation of a
+	 * library.
+	 */
+	static boolean isDeclaredIn(Class<?> type, String packagePrefix) {
+		return AnnotatedMethods.of(ClassUtils.getUserClass(type), LeaderOnly.class)
+			.stream()
+			.flatMap((method) -> MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).stream())
+			.anyMatch((annotation) -> annotation.getType().getName().startsWith(packagePrefix));
 	}
 
 	private static @Nullable LeaderListener ofClass(Class<?> type, LeaderDefinitionReader reader) {

@@ -2,7 +2,6 @@ package io.quorumlock.spring.listener;
 
 import java.util.Arrays;
 
-import io.quorumlock.spring.boot.ForeignField;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -10,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.target.SingletonTargetSource;
 
-/** Wraps the objects of a messaging library, and reads the settings that it hides. */
+/** Wraps the objects of a messaging library in proxies. */
 final class ListenerProxies {
 
 	private ListenerProxies() {
@@ -52,16 +51,6 @@ final class ListenerProxies {
 			factory.setProxyTargetClass(true);
 		}
 		return factory;
-	}
-
-	/** Reads a setting that has a public setter or constructor but no public getter. */
-	static @Nullable Object read(Class<?> type, ForeignField field, Object target) {
-		if (field.typeIn(type) == null) {
-			throw new IllegalStateException(
-					"@LeaderOnly cannot control a listener with this version of " + type.getName()
-							+ ", which has no field '" + field.fieldName() + "'. Update lock-spring-boot-starter");
-		}
-		return field.readRequired(type, target);
 	}
 
 	/**

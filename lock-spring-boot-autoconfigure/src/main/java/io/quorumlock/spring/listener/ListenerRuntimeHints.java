@@ -41,7 +41,8 @@ public final class ListenerRuntimeHints implements RuntimeHintsRegistrar {
 	private static final List<ForeignField> FIELDS = List.of(ForeignField.KAFKA_ERROR_HANDLER,
 			ForeignField.KAFKA_CONSUMER_FACTORY, ForeignField.KAFKA_LISTENER_CONSUMER, ForeignField.RABBIT_ADVICE_CHAIN,
 			ForeignField.RABBIT_ERROR_HANDLER, ForeignField.RABBIT_FORCE_STOP, ForeignField.RABBIT_FORCE_CLOSE,
-			ForeignField.RABBIT_BATCH_SIZE, ForeignField.RABBIT_RECEIVE_TIMEOUT, ForeignField.JMS_TRANSACTION_MANAGER);
+			ForeignField.RABBIT_SHUTDOWN_TIMEOUT, ForeignField.RABBIT_BATCH_SIZE, ForeignField.RABBIT_RECEIVE_TIMEOUT,
+			ForeignField.JMS_TRANSACTION_MANAGER);
 
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {

@@ -72,6 +72,10 @@ final class RabbitDrain {
 			// direct container would notice a forced stop only at its timeout
 			container.setForceStop(true);
 		}
+		// The application may still change these two. If they are missing, that is
+		// reported at startup
+		isSet(ForeignField.RABBIT_FORCE_CLOSE);
+		shutdownTimeout();
 		this.batchTime = batchTime(container);
 		this.lastActiveAt = now() - QUIET_TIME.plus(this.batchTime).toNanos();
 		if (!this.batchTime.isZero()) {
@@ -83,9 +87,10 @@ final class RabbitDrain {
 	}
 
 	private static Duration batchTime(AbstractMessageListenerContainer container) {
-		return (ForeignField.RABBIT_BATCH_SIZE.read(container) instanceof Integer size && size > 1
-				&& ForeignField.RABBIT_RECEIVE_TIMEOUT.read(container) instanceof Long millis)
-						? Duration.ofMillis(millis) : Duration.ZERO;
+		Integer size = ForeignField.RABBIT_BATCH_SIZE.read(container, Integer.class);
+		Long millis = (size != null && size > 1) ? ForeignField.RABBIT_RECEIVE_TIMEOUT.read(container, Long.class)
+				: null;
+		return (millis != null) ? Duration.ofMillis(millis) : Duration.ZERO;
 	}
 
 	boolean isEnabled() {
@@ -193,8 +198,8 @@ final class RabbitDrain {
 	}
 
 	private Duration shutdownTimeout() {
-		return Duration.ofMillis((ForeignField.RABBIT_SHUTDOWN_TIMEOUT.read(this.container) instanceof Long millis)
-				? millis : AbstractMessageListenerContainer.DEFAULT_SHUTDOWN_TIMEOUT);
+		Long millis = ForeignField.RABBIT_SHUTDOWN_TIMEOUT.read(this.container, Long.class);
+		return Duration.ofMillis((millis != null) ? millis : AbstractMessageListenerContainer.DEFAULT_SHUTDOWN_TIMEOUT);
 	}
 
 	/**
@@ -236,8 +241,7 @@ final class RabbitDrain {
 		try {
 			if (idle) {
 				// Unlike the stop with a callback, this one handles a message that was
-				// still
-				// on its way
+				// still on its way
 				simple.stop();
 				stopped.run();
 			}
@@ -251,7 +255,7 @@ final class RabbitDrain {
 	}
 
 	private boolean isSet(ForeignField setting) {
-		return Boolean.TRUE.equals(setting.read(this.container));
+		return Boolean.TRUE.equals(setting.read(this.container, Boolean.class));
 	}
 
 	private long now() {

@@ -2,8 +2,6 @@ package io.quorumlock.spring.listener;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -25,15 +23,10 @@ import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.api.RabbitListenerErrorHandler;
 import org.springframework.beans.BeanWrapperImpl;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.SmartLifecycle;
 
 /** Makes the containers of RabbitMQ listeners follow the leader. */
-public final class RabbitListeners
-		implements RabbitListenerConfigurer, ApplicationListener<ListenerContainerConsumerFailedEvent> {
-
-	/** The containers that follow the leader. */
-	private final Map<Object, Rabbit> containers = new ConcurrentHashMap<>();
+public final class RabbitListeners implements RabbitListenerConfigurer {
 
 	private final EndpointRegistrations registrations;
 
@@ -43,24 +36,14 @@ public final class RabbitListeners
 
 	@Override
 	public void configureRabbitListeners(RabbitListenerEndpointRegistrar registrar) {
-		RabbitListenerEndpointRegistry registry = this.registrations.watch(RabbitListenerEndpointRegistry.class,
-				registrar.getEndpointRegistry(), RabbitListenerConfigUtils.RABBIT_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME,
-				Rabbit::new);
-		if (registry != null) {
-			registrar.setEndpointRegistry(registry);
-		}
-	}
-
-	/**
-	 * A simple container reports a fatal failure after it has stopped. A direct container
-	 * keeps trying instead.
-	 */
-	@Override
-	public void onApplicationEvent(ListenerContainerConsumerFailedEvent event) {
-		Rabbit rabbit = this.containers.get(event.getSource());
-		if (rabbit != null && event.isFatal() && event.getSource() instanceof SimpleMessageListenerContainer) {
-			rabbit.failed = true;
-		}
+		this.registrations.attach("org.springframework.amqp.", () -> {
+			RabbitListenerEndpointRegistry registry = this.registrations.watch(RabbitListenerEndpointRegistry.class,
+					registrar.getEndpointRegistry(),
+					RabbitListenerConfigUtils.RABBIT_LISTENER_ENDPOINT_REGISTRY_BEAN_NAME, Rabbit::new);
+			if (registry != null) {
+				registrar.setEndpointRegistry(registry);
+			}
+		});
 	}
 
 	private final class Rabbit implements BrokerAdapter {
@@ -84,8 +67,8 @@ public final class RabbitListeners
 		 */
 		@Override
 		public void prepareEndpoint(Object endpoint, LeaderListener listener, Supplier<ContainerControl> control) {
-			Object own = ListenerProxies.read(MethodRabbitListenerEndpoint.class, ForeignField.RABBIT_ERROR_HANDLER,
-					endpoint);
+			Object own = ForeignField.RABBIT_ERROR_HANDLER.readRequired(MethodRabbitListenerEndpoint.class, endpoint,
+					RabbitListenerErrorHandler.class);
 			if (own != null) {
 				MethodInterceptor guard = (call) -> {
 					for (Object argument : call.getArguments()) {
@@ -106,13 +89,22 @@ public final class RabbitListeners
 				RabbitDrain created = new RabbitDrain(rabbit, control);
 				List<Advice> chain = new ArrayList<>();
 				chain.add(new RabbitRequeue(rabbit, control, created));
-				if (ListenerProxies.read(AbstractMessageListenerContainer.class, ForeignField.RABBIT_ADVICE_CHAIN,
-						rabbit) instanceof Advice[] own) {
+				Advice[] own = ForeignField.RABBIT_ADVICE_CHAIN.readRequired(AbstractMessageListenerContainer.class,
+						rabbit, Advice[].class);
+				if (own != null) {
 					Stream.of(own).map(RabbitRetry::guard).forEach(chain::add);
 				}
 				rabbit.setAdviceChain(chain.toArray(Advice[]::new));
 				this.drain = created;
-				RabbitListeners.this.containers.put(container, this);
+			}
+			// A simple container reports a fatal failure after it has stopped. A direct
+			// container keeps trying instead
+			if (container instanceof SimpleMessageListenerContainer) {
+				RabbitListeners.this.registrations.listen(ListenerContainerConsumerFailedEvent.class, (event) -> {
+					if (container.equals(event.getSource()) && event.isFatal()) {
+						this.failed = true;
+					}
+				});
 			}
 		}
 

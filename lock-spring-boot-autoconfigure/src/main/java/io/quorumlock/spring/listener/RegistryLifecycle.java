@@ -55,7 +55,7 @@ public final class RegistryLifecycle<R extends SmartLifecycle> implements BeanPo
 
 	private @Nullable Object intercept(MethodInvocation call, R registry) throws Throwable {
 		boolean starts = call.getMethod().getName().equals("start");
-		if (!starts && !call.getMethod().getName().equals("stop")) {
+		if ((!starts && !call.getMethod().getName().equals("stop")) || this.containers.get().isEmpty()) {
 			return call.proceed();
 		}
 		RoleContainers all = this.containers.get();

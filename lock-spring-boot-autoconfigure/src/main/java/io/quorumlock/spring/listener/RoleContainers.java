@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -25,6 +26,7 @@ import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.election.LeadershipRevoking;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.listener.LeaderContainers;
+import io.quorumlock.spring.boot.LibraryChange;
 import io.quorumlock.spring.leader.ListenerGate;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +64,9 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	private final Set<Method> methods = ConcurrentHashMap.newKeySet();
 
 	private final Set<Method> acknowledging = ConcurrentHashMap.newKeySet();
+
+	/** The listeners that have no container, because it could not be guarded. */
+	private final Map<LeaderListener, StoppedContainer> unguarded = new ConcurrentHashMap<>();
 
 	/** Completes with the context. The election of a parent context lives longer. */
 	private final CompletableFuture<Void> destroyed = new CompletableFuture<>();
@@ -136,6 +141,24 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 		}
 	}
 
+	/** Reports a listener that gets no container, because its library has changed. */
+	void addUnguarded(LeaderListener listener, LinkageError cause) {
+		String reason = "does not start, because @LeaderOnly cannot guard it with this version of its messaging "
+				+ "library: " + cause;
+		if (this.unguarded.putIfAbsent(listener,
+				new StoppedContainer("the container of " + listener.name() + ", which " + reason, true)) == null) {
+			logger.atError()
+				.addKeyValue("role", listener.role())
+				.setCause(cause)
+				.log("The listener {} {}. No instance consumes its messages while this one leads role '{}'. {}",
+						listener.name(), reason, listener.role(), LibraryChange.REMEDY);
+		}
+	}
+
+	boolean isEmpty() {
+		return this.threads.isEmpty();
+	}
+
 	void addAcknowledging(Collection<Method> listeners) {
 		this.acknowledging.addAll(listeners);
 	}
@@ -145,7 +168,13 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	 * it.
 	 */
 	public List<StoppedContainer> stopped(String role) {
-		return threadsOf(role).flatMap((thread) -> Stream.ofNullable(thread.control().stopped())).toList();
+		Stream<StoppedContainer> neverStarted = this.unguarded.entrySet()
+			.stream()
+			.filter((each) -> each.getKey().role().equals(role) && this.election.get().leadership(role).isLeader())
+			.map(Map.Entry::getValue);
+		return Stream
+			.concat(threadsOf(role).flatMap((thread) -> Stream.ofNullable(thread.control().stopped())), neverStarted)
+			.toList();
 	}
 
 	/** Returns whether the application has added a container of its own for a role. */

@@ -23,8 +23,11 @@ final class SnapshotIsolation {
 
 	private static final Logger logger = LoggerFactory.getLogger(SnapshotIsolation.class);
 
-	/** The class of the resource for a MongoDB transaction, which is not public. */
-	private static final String MONGO_TRANSACTION = "org.springframework.data.mongodb.MongoResourceHolder";
+	/**
+	 * The package of the resource for a MongoDB transaction. Its class is not public, and
+	 * so may get another name.
+	 */
+	private static final String MONGO_PACKAGE = "org.springframework.data.mongodb.";
 
 	private static final boolean JDBC_PRESENT = ClassUtils
 		.isPresent("org.springframework.jdbc.datasource.ConnectionHolder", SnapshotIsolation.class.getClassLoader());
@@ -36,7 +39,7 @@ final class SnapshotIsolation {
 	private final Map<Object, Integer> defaults = Collections.synchronizedMap(new WeakHashMap<>());
 
 	boolean isMongoTransaction(Object resource) {
-		return resource.getClass().getName().equals(MONGO_TRANSACTION);
+		return resource.getClass().getName().startsWith(MONGO_PACKAGE);
 	}
 
 	/** Returns whether a resource of the thread is a JDBC transaction with a snapshot. */

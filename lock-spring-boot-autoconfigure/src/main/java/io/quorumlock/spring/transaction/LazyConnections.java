@@ -12,8 +12,10 @@ import java.util.Set;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.spring.boot.LibraryChange;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.jdbc.datasource.ConnectionProxy;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -52,6 +54,11 @@ public final class LazyConnections {
 	 * not lazy or cannot be watched, runs the task at once.
 	 */
 	static void beforeFirstStatement(DataSource dataSource, Connection connection, Runnable task) {
+		if (connection instanceof ConnectionProxy && !Probe.SHOWS_MISSING_TARGET && watch(dataSource)) {
+			LibraryChange.warn(
+					"A transaction under a lock may use the wrong database if it chooses its tenant after it has begun",
+					"LazyConnectionDataSourceProxy does not show whether a connection has a target");
+		}
 		Postponed postponed = find(connection);
 		if (postponed == null && lacksTarget(connection) && TransactionSynchronizationManager.isSynchronizationActive()
 				&& watch(dataSource)) {
@@ -110,6 +117,25 @@ public final class LazyConnections {
 		return POSTPONED.get().isEmpty() ? connection
 				: (Connection) Proxy.newProxyInstance(WatchedConnection.class.getClassLoader(),
 						new Class<?>[] { WatchedConnection.class }, new Watcher(connection));
+	}
+
+	/** Tries {@link #lacksTarget} once, on a proxy that never connects. */
+	private static final class Probe {
+
+		static final boolean SHOWS_MISSING_TARGET = run();
+
+		private static boolean run() {
+			LazyConnectionDataSourceProxy proxy = new LazyConnectionDataSourceProxy();
+			proxy.setDefaultAutoCommit(true);
+			proxy.setDefaultTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
+			try (Connection connection = proxy.getConnection()) {
+				return lacksTarget(connection);
+			}
+			catch (SQLException | RuntimeException ex) {
+				return false;
+			}
+		}
+
 	}
 
 	/** A connection that runs the postponed tasks before its first statement. */

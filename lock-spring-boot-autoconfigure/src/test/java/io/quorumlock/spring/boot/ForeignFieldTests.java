@@ -1,9 +1,12 @@
 package io.quorumlock.spring.boot;
 
+import java.util.List;
+
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import org.springframework.boot.SpringBootVersion;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,12 +17,13 @@ class ForeignFieldTests {
 	@ParameterizedTest
 	@EnumSource
 	void fieldExistsWithTheTypeThatItsReaderExpects(ForeignField field) {
-		assertThat(field.owners()).isNotEmpty();
+		List<?> owners = (List<?>) ReflectionTestUtils.getField(field, "owners");
+		assertThat(owners).isNotEmpty();
 		if (field == ForeignField.REDIS_CACHE_ASYNCHRONOUS && SpringBootVersion.getVersion().startsWith("3.")) {
 			assertThat(ClassUtils.isPresent(RedisCacheWriters.CONFIGURER, null)).isFalse();
 			return;
 		}
-		for (String owner : field.owners()) {
+		for (String owner : owners.toArray(String[]::new)) {
 			Class<?> type = field.typeIn(ClassUtils.resolveClassName(owner, null));
 			assertThat(type).as(owner).isNotNull();
 			assertThat(type.getSimpleName()).as(owner).isEqualTo(expectedType(field));

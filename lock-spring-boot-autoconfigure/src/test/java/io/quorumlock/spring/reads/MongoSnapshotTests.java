@@ -1,6 +1,7 @@
 package io.quorumlock.spring.reads;
 
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.boot.RenamingExtension;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.reads.Shop.Service;
@@ -8,6 +9,9 @@ import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -22,6 +26,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Installed("mongod")
 @Tag("gate")
 class MongoSnapshotTests {
+
+	@ParameterizedTest
+	@ExtendWith(RenamingExtension.class)
+	@CsvSource("org.springframework.data.mongodb., MongoResourceHolder")
+	void nameOfSpringDatasInternalClassDoesNotMatter(String prefix, String name) {
+		lockWithinATransactionIsReportedOnce();
+	}
 
 	@Test
 	void lockWithinATransactionIsReportedOnce() {

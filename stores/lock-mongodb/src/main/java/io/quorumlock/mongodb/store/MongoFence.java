@@ -28,11 +28,14 @@ import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
 import com.mongodb.client.model.WriteModel;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.conversions.Bson;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a MongoDB transaction of a former holder from committing after a transaction of a
@@ -78,6 +81,10 @@ public final class MongoFence {
 
 	private static final Bson USE = Updates.combine(Updates.inc("uses", 1), Updates.currentDate("usedAt"));
 
+	private static final Logger logger = LoggerFactory.getLogger(MongoFence.class);
+
+	private final WarnOnce warnOnce = new WarnOnce(logger);
+
 	private final Ticker ticker;
 
 	/** The holders in this process, beginning with the one that was used longest ago. */
@@ -95,10 +102,20 @@ public final class MongoFence {
 
 	/** Returns whether a failure means that {@link Slots#raise} has run out of time. */
 	public static boolean isTimeout(RuntimeException failure) {
-		return failure instanceof MongoOperationTimeoutException || failure instanceof MongoExecutionTimeoutException
+		return isClientTimeout(failure) || failure instanceof MongoExecutionTimeoutException
 				|| (failure instanceof MongoBulkWriteException bulk && bulk.getWriteErrors()
 					.stream()
 					.anyMatch((error) -> error.getCategory() == ErrorCategory.EXECUTION_TIMEOUT));
+	}
+
+	private static boolean isClientTimeout(RuntimeException failure) {
+		try {
+			return failure instanceof MongoOperationTimeoutException;
+		}
+		catch (LinkageError ex) {
+			// The class is alpha. Without it, the caller gets the driver's own exception
+			return false;
+		}
 	}
 
 	/**
@@ -331,10 +348,21 @@ public final class MongoFence {
 			return isSingle() ? filter.apply(this.slots.get(0)) : Filters.or(this.slots.stream().map(filter).toList());
 		}
 
-		private static MongoCollection<BsonDocument> limited(MongoDatabase database, int seconds) {
-			Long own = database.getTimeout(TimeUnit.MILLISECONDS);
-			long millis = Math.min(seconds * 1000L, (own != null && own > 0) ? own : Long.MAX_VALUE);
-			return outside(database).withTimeout(millis, TimeUnit.MILLISECONDS);
+		private MongoCollection<BsonDocument> limited(MongoDatabase database, int seconds) {
+			try {
+				Long own = database.getTimeout(TimeUnit.MILLISECONDS);
+				long millis = Math.min(seconds * 1000L, (own != null && own > 0) ? own : Long.MAX_VALUE);
+				return outside(database).withTimeout(millis, TimeUnit.MILLISECONDS);
+			}
+			catch (LinkageError ex) {
+				// The driver marks its timeouts as alpha. The fence is safe without them
+				MongoFence.this.warnOnce.atWarn()
+					.log("MongoDB transactions under a lock are still fenced, but 'lock.fence-wait-time' does not "
+							+ "limit their wait for a former holder, because another library has changed: {}. Use the "
+							+ "version of MongoDB's driver that a supported Spring Boot manages, or update "
+							+ "lock-spring-boot-starter", ex.toString());
+				return outside(database);
+			}
 		}
 
 		private static boolean raiseIn(MongoCollection<BsonDocument> fence, List<Slot> slots) {

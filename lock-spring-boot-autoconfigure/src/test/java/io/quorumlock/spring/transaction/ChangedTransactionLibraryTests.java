@@ -1,0 +1,59 @@
+package io.quorumlock.spring.transaction;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+
+import javax.sql.DataSource;
+
+import io.quorumlock.LeaseLostException;
+import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.RenamingExtension;
+import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.testkit.MongoReplicaSet;
+import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** What happens if a later version of a library lacks something that a fence uses. */
+@ExtendWith(RenamingExtension.class)
+class ChangedTransactionLibraryTests {
+
+	@Tag("gate")
+	@Installed("mongod")
+	@ParameterizedTest
+	@CsvSource("io.quorumlock.mongodb., withTimeout")
+	void mongoTransactionsAreFencedWithoutTheDriversTimeout(String prefix, String name) {
+		try (Warnings warnings = new Warnings("io.quorumlock.mongodb");
+				MongoFencedApplication application = new MongoFencedApplication(MongoReplicaSet.shared().uri(),
+						"withoutTimeout")) {
+			application.underLock(1, application::book);
+			application.underLock(3, application::book);
+			assertThatExceptionOfType(LeaseLostException.class)
+				.isThrownBy(() -> application.underLock(2, application::book));
+			assertThat(application.bookings()).isEqualTo(2);
+			assertThat(warnings.messages()).singleElement().asString().contains("lock.fence-wait-time", "withTimeou");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "org.springframework.jdbc., nothingAtAll, 0", "org.springframework.jdbc., Lazy Connection, 1" })
+	void lazyProxyThatHidesItsStateIsReportedOnce(String prefix, String name, int count) throws SQLException {
+		DataSource lazy = new LazyConnectionDataSourceProxy(new DriverManagerDataSource("jdbc:h2:mem:"));
+		try (Warnings warnings = new Warnings(LibraryChange.class); Connection connection = lazy.getConnection()) {
+			for (int i = 0; i < 2; i++) {
+				LazyConnections.beforeFirstStatement(lazy, connection, () -> {
+				});
+			}
+			assertThat(warnings.messages()).hasSize(count).allMatch((warning) -> warning.contains("tenant"));
+		}
+	}
+
+}
