@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.TypeReference;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
@@ -66,7 +67,11 @@ class RefreshPreparationTests {
 			.run((context) -> assertThat(eventsWithListeners(context)).isNotEmpty()
 				.allMatch((event) -> RuntimeHintsPredicates.reflection()
 					.onType(event.baseListenerInterface().arrayType())
-					.test(hints)));
+					.test(hints))
+				.allMatch((event) -> hints.proxies()
+					.jdkProxyHints()
+					.anyMatch((proxy) -> proxy.getProxiedInterfaces()
+						.contains(TypeReference.of(event.baseListenerInterface())))));
 	}
 
 	@Test

@@ -128,6 +128,7 @@ final class CollectionUpdate {
 	}
 
 	private void reload(EntityAttribute attribute, boolean misplaced, boolean ordered) {
+		this.refresh.guard().beforeChange();
 		PersistentCollection<?> fresh = load();
 		List<Element> rows = this.elements.of(fresh);
 		// The query for the comparison does not know the order, or a custom loader

@@ -71,6 +71,7 @@ record DeletedEntities(RefreshContext refresh) {
 		boolean pending = loaded != null
 				&& type.findDirty(type.getValues(entity), loaded, entity, this.refresh.session()) != null;
 		BooleanSupplier changed = this.refresh.watch(entity, type);
+		this.refresh.guard().beforeChange();
 		own.forEach((each) -> CollectionUpdate.detach(this.refresh.session(), each));
 		context.removeEntityHolder(entry.getEntityKey());
 		context.removeEntry(entity);

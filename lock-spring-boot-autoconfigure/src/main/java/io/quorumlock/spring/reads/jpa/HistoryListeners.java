@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.reads.jpa.SessionHistory.KeyColumn;
@@ -26,16 +25,14 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.event.spi.AbstractCollectionEvent;
+import org.hibernate.event.spi.ClearEvent;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.FlushEntityEvent;
 import org.hibernate.event.spi.InitializeCollectionEvent;
-import org.hibernate.event.spi.MergeContext;
+import org.hibernate.event.spi.LoadEvent;
 import org.hibernate.event.spi.MergeEvent;
-import org.hibernate.event.spi.MergeEventListener;
 import org.hibernate.event.spi.PostLoadEvent;
-import org.hibernate.event.spi.RefreshContext;
 import org.hibernate.event.spi.RefreshEvent;
-import org.hibernate.event.spi.RefreshEventListener;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.OneToOneType;
@@ -65,28 +62,28 @@ final class HistoryListeners {
 		if (!REGISTERED.add(events)) {
 			return;
 		}
-		events.getEventListenerGroup(EventType.LOAD)
-			.prependListener((event, type) -> SessionHistory.of(event.getSession()).beginLoad(event));
-		events.getEventListenerGroup(EventType.LOAD)
-			.appendListener((event, type) -> SessionHistory.of(event.getSession()).endLoad(event));
-		events.getEventListenerGroup(EventType.INIT_COLLECTION).prependListener(HistoryListeners::initializing);
-		events.getEventListenerGroup(EventType.INIT_COLLECTION)
-			.appendListener((event) -> SessionHistory.of(event.getSession()).endLoad(event));
-		// Hibernate accepts only one listener of each class
-		events.getEventListenerGroup(EventType.REFRESH).prependListener(new OnRefresh(SessionHistory::beginLoad));
-		events.getEventListenerGroup(EventType.REFRESH).appendListener(new OnRefresh(SessionHistory::endLoad) {
-		});
-		events.getEventListenerGroup(EventType.POST_LOAD).prependListener(HistoryListeners::loaded);
-		events.getEventListenerGroup(EventType.MERGE).appendListener(new OnMerge());
-		events.getEventListenerGroup(EventType.FLUSH_ENTITY).appendListener(HistoryListeners::flushed);
-		events.getEventListenerGroup(EventType.PRE_COLLECTION_RECREATE)
-			.appendListener((event) -> written(event, false, true));
-		events.getEventListenerGroup(EventType.PRE_COLLECTION_UPDATE)
-			.appendListener((event) -> written(event, true, true));
-		events.getEventListenerGroup(EventType.PRE_COLLECTION_REMOVE)
-			.appendListener((event) -> written(event, true, false));
-		events.getEventListenerGroup(EventType.CLEAR)
-			.appendListener((event) -> SessionHistory.of(event.getSession()).clear());
+		GuardedListener.prepend(events, EventType.LOAD,
+				(LoadEvent event) -> SessionHistory.of(event.getSession()).beginLoad(event));
+		GuardedListener.append(events, EventType.LOAD,
+				(LoadEvent event) -> SessionHistory.of(event.getSession()).endLoad(event));
+		GuardedListener.prepend(events, EventType.INIT_COLLECTION, HistoryListeners::initializing);
+		GuardedListener.append(events, EventType.INIT_COLLECTION,
+				(InitializeCollectionEvent event) -> SessionHistory.of(event.getSession()).endLoad(event));
+		GuardedListener.prepend(events, EventType.REFRESH,
+				(RefreshEvent event) -> SessionHistory.of(event.getSession()).beginLoad(event));
+		GuardedListener.append(events, EventType.REFRESH,
+				(RefreshEvent event) -> SessionHistory.of(event.getSession()).endLoad(event));
+		GuardedListener.prepend(events, EventType.POST_LOAD, HistoryListeners::loaded);
+		GuardedListener.append(events, EventType.MERGE, HistoryListeners::merged);
+		GuardedListener.append(events, EventType.FLUSH_ENTITY, HistoryListeners::flushed);
+		GuardedListener.append(events, EventType.PRE_COLLECTION_RECREATE,
+				(AbstractCollectionEvent event) -> written(event, false, true));
+		GuardedListener.append(events, EventType.PRE_COLLECTION_UPDATE,
+				(AbstractCollectionEvent event) -> written(event, true, true));
+		GuardedListener.append(events, EventType.PRE_COLLECTION_REMOVE,
+				(AbstractCollectionEvent event) -> written(event, true, false));
+		GuardedListener.append(events, EventType.CLEAR,
+				(ClearEvent event) -> SessionHistory.of(event.getSession()).clear());
 	}
 
 	private static void initializing(InitializeCollectionEvent event) {
@@ -232,64 +229,33 @@ final class HistoryListeners {
 		}
 	}
 
-	/** Reports the beginning or the end of a refresh that the application asks for. */
-	private static class OnRefresh implements RefreshEventListener {
-
-		private final BiConsumer<SessionHistory, Object> step;
-
-		OnRefresh(BiConsumer<SessionHistory, Object> step) {
-			this.step = step;
-		}
-
-		@Override
-		public void onRefresh(RefreshEvent event) {
-			this.step.accept(SessionHistory.of(event.getSession()), event);
-		}
-
-		@Override
-		public void onRefresh(RefreshEvent event, RefreshContext refreshed) {
-			onRefresh(event);
-		}
-
-	}
-
 	/**
 	 * A merge takes over the snapshots of a detached entity's collections, which may be
 	 * parts. That does not matter for a {@code mappedBy} collection, which is compared
 	 * with its baseline.
 	 */
-	private static final class OnMerge implements MergeEventListener {
-
-		@Override
-		public void onMerge(MergeEvent event) {
-			if (event.getResult() == null || !Hibernate.isInitialized(event.getOriginal())
-					|| !Hibernate.isInitialized(event.getResult())) {
-				return;
-			}
-			SessionImplementor session = event.getSession();
-			Object original = Hibernate.unproxy(event.getOriginal());
-			Object merged = Hibernate.unproxy(event.getResult());
-			EntityEntry entry = session.getPersistenceContextInternal().getEntry(merged);
-			if (original == merged || entry == null || !entry.getPersister().hasCollections()) {
-				return;
-			}
-			EntityPersister type = entry.getPersister();
-			Set<String> copied = new HashSet<>();
-			loadedCollections(type, type.getValues(original)).forEach((each) -> copied.add(each.getRole()));
-			SessionHistory history = SessionHistory.of(session);
-			loadedCollections(type, type.getValues(merged)).forEach((each) -> {
-				CollectionPersister role = history.role(each);
-				if (role != null && CollectionElements.savesEdits(role) && copied.contains(role.getRole())) {
-					history.forget(each);
-				}
-			});
+	private static void merged(MergeEvent event) {
+		if (event.getResult() == null || !Hibernate.isInitialized(event.getOriginal())
+				|| !Hibernate.isInitialized(event.getResult())) {
+			return;
 		}
-
-		@Override
-		public void onMerge(MergeEvent event, MergeContext copiedAlready) {
-			onMerge(event);
+		SessionImplementor session = event.getSession();
+		Object original = Hibernate.unproxy(event.getOriginal());
+		Object merged = Hibernate.unproxy(event.getResult());
+		EntityEntry entry = session.getPersistenceContextInternal().getEntry(merged);
+		if (original == merged || entry == null || !entry.getPersister().hasCollections()) {
+			return;
 		}
-
+		EntityPersister type = entry.getPersister();
+		Set<String> copied = new HashSet<>();
+		loadedCollections(type, type.getValues(original)).forEach((each) -> copied.add(each.getRole()));
+		SessionHistory history = SessionHistory.of(session);
+		loadedCollections(type, type.getValues(merged)).forEach((each) -> {
+			CollectionPersister role = history.role(each);
+			if (role != null && CollectionElements.savesEdits(role) && copied.contains(role.getRole())) {
+				history.forget(each);
+			}
+		});
 	}
 
 }

@@ -239,6 +239,7 @@ final class LoadedEntity {
 			EntityAttribute root = each.root();
 			this.refresh.refuseChange(root.type(), current(root), this.type.getEntityName() + "." + root.path(),
 					this.entry.getId());
+			this.refresh.guard().beforeChange();
 			each.set(this.entity, this.entry, resolve(each));
 		}
 		return changed;
@@ -268,7 +269,7 @@ final class LoadedEntity {
 	/** Warns if the locked call changes this entity, which could not be compared. */
 	void warnOfChange(String reason) {
 		BooleanSupplier changed = this.refresh.watch(this.entity, this.type);
-		this.refresh.findings().outdatedIf(changed, reason, PersistenceContexts.READ_UNDER_LOCK);
+		this.refresh.outdatedIf(changed, reason);
 	}
 
 }

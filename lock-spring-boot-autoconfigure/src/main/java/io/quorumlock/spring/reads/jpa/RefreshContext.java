@@ -35,10 +35,12 @@ import org.springframework.orm.ObjectOptimisticLockingFailureException;
  * @param hidden the entities whose rows a restriction hides from every query
  */
 record RefreshContext(SessionImplementor session, SessionHistory history, RowReader rows,
-		SessionCache.Findings findings, Map<EntityKey, Part> changes, Set<EntityKey> hidden) {
+		SessionCache.Findings findings, Map<EntityKey, Part> changes, Set<EntityKey> hidden,
+		PartialRefreshGuard guard) {
 
 	RefreshContext(SessionImplementor session, RowReader rows, SessionCache.Findings findings) {
-		this(session, SessionHistory.of(session), rows, findings, new HashMap<>(), new HashSet<>());
+		this(session, SessionHistory.of(session), rows, findings, new HashMap<>(), new HashSet<>(),
+				new PartialRefreshGuard(session));
 	}
 
 	PersistenceContext context() {
@@ -82,6 +84,22 @@ record RefreshContext(SessionImplementor session, SessionHistory history, RowRea
 
 	void outdated(String reason) {
 		this.findings.outdated(reason, PersistenceContexts.READ_UNDER_LOCK);
+	}
+
+	/** Reports that the session was outdated if a condition holds at the commit. */
+	void outdatedIf(BooleanSupplier condition, String reason) {
+		this.findings.outdatedIf(() -> holds(condition), reason, PersistenceContexts.READ_UNDER_LOCK);
+	}
+
+	/** Tests a condition that the refresh has left for later. */
+	private boolean holds(BooleanSupplier condition) {
+		try {
+			return condition.getAsBoolean();
+		}
+		catch (LinkageError ex) {
+			this.guard.fail(ex);
+			return false;
+		}
 	}
 
 	/**
@@ -145,7 +163,7 @@ record RefreshContext(SessionImplementor session, SessionHistory history, RowRea
 		String message = "A change to " + name + " cannot be saved, because the object was outdated when the lock was "
 				+ "taken. Read it again in the locked method";
 		AtomicBoolean failed = new AtomicBoolean();
-		BooleanSupplier fails = () -> !failed.get() && changed.getAsBoolean() && !failed.getAndSet(true);
+		BooleanSupplier fails = () -> !failed.get() && holds(changed) && !failed.getAndSet(true);
 		// Hibernate does not flush a session that has become empty
 		this.findings.addCheck(() -> {
 			if (fails.getAsBoolean()) {

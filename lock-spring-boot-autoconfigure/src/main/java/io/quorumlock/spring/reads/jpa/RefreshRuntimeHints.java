@@ -9,8 +9,8 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.util.ClassUtils;
 
 /**
- * Registers what the refresh needs in a native image. Hibernate keeps the
- * {@link HistoryListeners} in arrays, which it creates by reflection.
+ * Registers what the refresh needs in a native image. The {@link HistoryListeners} are
+ * proxies, and Hibernate keeps them in arrays, which it creates by reflection.
  */
 public final class RefreshRuntimeHints implements RuntimeHintsRegistrar {
 
@@ -19,9 +19,15 @@ public final class RefreshRuntimeHints implements RuntimeHintsRegistrar {
 		Stream
 			.of("Load", "InitializeCollection", "Refresh", "PostLoad", "Merge", "FlushEntity", "PreCollectionRecreate",
 					"PreCollectionUpdate", "PreCollectionRemove", "Clear")
-			.map((event) -> "org.hibernate.event.spi." + event + "EventListener[]")
+			.map((event) -> "org.hibernate.event.spi." + event + "EventListener")
 			.filter((name) -> ClassUtils.isPresent(name, classLoader))
-			.forEach((name) -> hints.reflection().registerType(ClassUtils.resolveClassName(name, classLoader)));
+			.map((name) -> ClassUtils.resolveClassName(name, classLoader))
+			.forEach((type) -> {
+				hints.reflection().registerType(type.arrayType());
+				hints.proxies()
+					.registerJdkProxy(type, GuardedListener.First.class)
+					.registerJdkProxy(type, GuardedListener.Last.class);
+			});
 	}
 
 }

@@ -1,0 +1,67 @@
+package io.quorumlock.spring.reads.jpa;
+
+import io.quorumlock.spring.boot.LibraryChange;
+import org.hibernate.SessionEventListener;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Keeps a session from saving anything if a {@link LinkageError} has ended a refresh that
+ * had begun to change it. Some of its entities are then newer than others, and may
+ * disagree with Hibernate's record of their rows. The running transaction cannot commit,
+ * and the session can never flush again, because it may outlive that transaction.
+ */
+@SuppressWarnings("serial") // Hibernate does not serialize the listeners of a session
+final class PartialRefreshGuard implements SessionEventListener, TransactionSynchronization {
+
+	private final SessionImplementor session;
+
+	private boolean changed;
+
+	private @Nullable RuntimeException refusal;
+
+	PartialRefreshGuard(SessionImplementor session) {
+		this.session = session;
+	}
+
+	/** Announces a change to the session or to one of its entities. */
+	void beforeChange() {
+		if (!this.changed) {
+			this.session.addEventListeners(this);
+			this.changed = true;
+		}
+	}
+
+	/** Ends the refresh, and throws if it has changed anything. */
+	void fail(LinkageError cause) {
+		HibernateLinkage.recordFailure(cause);
+		if (!this.changed) {
+			return;
+		}
+		this.refusal = new IllegalStateException(
+				"The persistence context cannot be saved, because the refresh of its entities for a lock has failed "
+						+ "halfway with this version of Hibernate: " + cause
+						+ ". Repeat the work with a new persistence context. " + LibraryChange.REMEDY,
+				cause);
+		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			TransactionSynchronizationManager.registerSynchronization(this);
+		}
+		throw this.refusal;
+	}
+
+	@Override
+	public void flushStart() {
+		if (this.refusal != null) {
+			throw this.refusal;
+		}
+	}
+
+	@Override
+	public void beforeCommit(boolean readOnly) {
+		flushStart();
+	}
+
+}
