@@ -5,6 +5,8 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.springframework.jdbc.support.JdbcUtils;
+
 /**
  * The statements that are open on a borrowed connection. The library keeps statements for
  * as long as it has their connection, and some pools, such as Agroal, report those that
@@ -30,14 +32,8 @@ final class OpenStatements {
 	}
 
 	synchronized void close() {
-		for (Statement statement : this.statements) {
-			try {
-				statement.close();
-			}
-			catch (SQLException ex) {
-				// The connection is lost, and still has to go back to its pool
-			}
-		}
+		// If the connection is lost, it still has to go back to its pool
+		this.statements.forEach(JdbcUtils::closeStatement);
 		this.statements.clear();
 	}
 
