@@ -38,7 +38,7 @@ final class ConnectionSource {
 	 * How many attempts may fail in a row before a connection is borrowed, if it is not
 	 * clear whether the failure will pass.
 	 */
-	private static final int PATIENT_ATTEMPTS = 3;
+	private static final int MAX_FAILED_ATTEMPTS = 3;
 
 	private static final String OUTSIDE = "a connection outside of the pool ";
 
@@ -286,7 +286,8 @@ final class ConnectionSource {
 		return switch (ConnectFailure.of(failure)) {
 			case RESTARTING -> true;
 			// A server is often full for a moment when all its clients reconnect
-			case FULL, UNREACHABLE -> this.latest != null && this.failedAttempts.incrementAndGet() <= PATIENT_ATTEMPTS;
+			case FULL, UNREACHABLE ->
+				this.latest != null && this.failedAttempts.incrementAndGet() <= MAX_FAILED_ATTEMPTS;
 			case LASTING -> false;
 		};
 	}
@@ -318,9 +319,9 @@ final class ConnectionSource {
 		return SessionSql.closingOnFailure(borrowed, () -> {
 			if (this.areKept) {
 				beginSession(borrowed);
-				Connection loan = PinnedConnection.keep(borrowed, this.borrower::prompt);
-				if (loan != null) {
-					return Opened.borrowed(loan, reason);
+				Connection pinned = PinnedConnection.keep(borrowed, this.borrower::prompt);
+				if (pinned != null) {
+					return Opened.borrowed(pinned, reason);
 				}
 			}
 			return Opened.borrowed(SessionSettings.restoredOnClose(borrowed, this.areKept),

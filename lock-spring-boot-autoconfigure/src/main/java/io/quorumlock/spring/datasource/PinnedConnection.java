@@ -298,8 +298,9 @@ abstract class PinnedConnection {
 	}
 
 	/**
-	 * A loan from c3p0, whose size need not change. A connection that is marked as broken
-	 * does not count for the pool or its timeouts, and is destroyed when it is returned.
+	 * A pinned connection of c3p0, whose size need not change. A connection that is
+	 * marked as broken does not count for the pool or its timeouts, and is destroyed when
+	 * it is returned.
 	 */
 	private static final class C3p0 extends PinnedConnection {
 

@@ -283,8 +283,8 @@ final class TableSchema {
 	}
 
 	private static String quote(Dialect dialect, String name) {
-		String mark = (dialect == Dialect.MYSQL || dialect == Dialect.MARIADB) ? "`" : "\"";
-		return mark + name.replace(mark, mark + mark) + mark;
+		String delimiter = (dialect == Dialect.MYSQL || dialect == Dialect.MARIADB) ? "`" : "\"";
+		return delimiter + name.replace(delimiter, delimiter + delimiter) + delimiter;
 	}
 
 	private record Choice(String database, String schema, String role, String remark) {

@@ -5,11 +5,11 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Marks a transaction that keeps a lock, but whose caches have not been refreshed for it.
- * A method with {@code REQUIRES_NEW} leaves this mark, because it does not use the caches
- * of its caller. The next locked method within the transaction needs a refresh, even if
- * it only joins that lock.
+ * A method with {@code REQUIRES_NEW} leaves this object behind, because it does not use
+ * the caches of its caller. The next locked method within the transaction needs a
+ * refresh, even if it only joins that lock.
  * <p>
- * The mark is a resource of the thread, except while its transaction is suspended.
+ * It is a resource of the thread, except while its transaction is suspended.
  */
 final class PendingRefresh implements TransactionSynchronization {
 
@@ -24,16 +24,16 @@ final class PendingRefresh implements TransactionSynchronization {
 
 	static void add() {
 		if (!exists()) {
-			PendingRefresh mark = new PendingRefresh();
-			TransactionSynchronizationManager.registerSynchronization(mark);
-			mark.resume();
+			PendingRefresh pending = new PendingRefresh();
+			TransactionSynchronizationManager.registerSynchronization(pending);
+			pending.resume();
 		}
 	}
 
 	static void settle() {
 		if (TransactionSynchronizationManager
-			.unbindResourceIfPossible(PendingRefresh.class) instanceof PendingRefresh mark) {
-			mark.settled = true;
+			.unbindResourceIfPossible(PendingRefresh.class) instanceof PendingRefresh pending) {
+			pending.settled = true;
 		}
 	}
 

@@ -60,7 +60,7 @@ public final class FenceCleanup {
 		of(bean).wake();
 	}
 
-	/** Notes the tables that a transaction has entered. */
+	/** Records the tables that a transaction has entered. */
 	void noteUse(DataSource bean, List<FenceTable> tables) {
 		DataSourceCleanup cleanup = of(bean);
 		for (FenceTable table : tables) {

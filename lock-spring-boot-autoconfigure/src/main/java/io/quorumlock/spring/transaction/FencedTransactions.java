@@ -48,7 +48,7 @@ final class FencedTransactions {
 			.getOrDefault(new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource), Map.of());
 	}
 
-	/** Adds a passage, until the present transaction ends. */
+	/** Records a fence check, until the present transaction ends. */
 	void add(Lease lease, DataSource dataSource, ConnectionHolder transaction, List<FenceTable> tables) {
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
 			FencedTransaction check = new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource);
@@ -68,8 +68,8 @@ final class FencedTransactions {
 	}
 
 	/**
-	 * Forgets a passage when its transaction ends, or is rolled back to a savepoint that
-	 * was set before the passage.
+	 * Forgets a fence check when its transaction ends, or is rolled back to a savepoint
+	 * that was set before the fence check.
 	 */
 	private final class End implements TransactionSynchronization {
 

@@ -9,8 +9,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 
 /**
  * Warns of a shared lock that is taken within a running transaction, once for each name.
- * Such a transaction is not fenced. It could not commit the token of its seat ahead of
- * its own work, so the other readers would have to wait until it ends. Thread-safe.
+ * Such a transaction is not fenced. It could not commit the token of its reader slot
+ * ahead of its own work, so the other readers would have to wait until it ends.
+ * Thread-safe.
  */
 final class LateReaders {
 

@@ -18,11 +18,11 @@ import io.quorumlock.spring.method.call.ForwardingLease;
  * Tells with which tokens the transactions under a lease enter a fence:
  * <ul>
  * <li>A plain holder or a leader enters with its token, for each key.
- * <li>A reader enters with the token of its seat.
- * <li>A writer enters with its own token and with those of all seats.
+ * <li>A reader enters with the token of its reader slot.
+ * <li>A writer enters with its own token and with those of all slots.
  * </ul>
- * The leases of another {@code LockManager} have no seats. Its writers are fenced like
- * plain holders, and its readers are not fenced.
+ * The leases of another {@code LockManager} have no reader slots. Its writers are fenced
+ * like plain holders, and its readers are not fenced.
  */
 final class LeaseTokens {
 
@@ -39,7 +39,7 @@ final class LeaseTokens {
 		return lease.access() == LockAccess.SHARED;
 	}
 
-	/** Returns the seat of a reader, all seats of a writer, and otherwise nothing. */
+	/** Returns the slot of a reader, all slots of a writer, and otherwise nothing. */
 	static List<QuorumLease> readerSlots(Lease lease) {
 		return (ForwardingLease.unwrap(lease) instanceof CallerLease caller) ? caller.readerSlots() : List.of();
 	}

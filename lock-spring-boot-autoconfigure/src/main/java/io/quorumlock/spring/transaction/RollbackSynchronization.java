@@ -15,7 +15,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Watches the transactions of an outermost locked call, to decide
+ * Tracks the transactions of an outermost locked call, to decide
  * {@link LeaseLostException#isRolledBack()}. Statements in auto-commit mode cannot be
  * seen, so a rollback counts only if its transaction has enclosed the whole method and
  * was never suspended. Only the thread of the call uses an object.
@@ -68,7 +68,7 @@ final class RollbackSynchronization implements TransactionSynchronization {
 		}
 	}
 
-	/** Notes that a transaction has begun on this thread. */
+	/** Records that a transaction has begun on this thread. */
 	static void begun(TransactionExecution transaction) {
 		RollbackSynchronization synchronization = CURRENT.get();
 		if (synchronization == null || transaction.isNested()) {

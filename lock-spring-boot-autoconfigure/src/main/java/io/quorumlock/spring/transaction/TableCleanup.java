@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  * Knows when the {@link FenceSweep} of one table needs its next step, and reports a sweep
  * that keeps failing. The table is <em>pending</em> while steps follow each other by
  * themselves. Otherwise, it takes a transaction to bring about the next step. One thread
- * at a time takes steps, and any thread may note a use.
+ * at a time takes steps, and any thread may record a use.
  */
 final class TableCleanup {
 
@@ -58,7 +58,7 @@ final class TableCleanup {
 		this.dueAt = now;
 	}
 
-	/** Notes that a transaction has entered, and returns whether a step is now due. */
+	/** Records that a transaction has entered, and returns whether a step is now due. */
 	boolean noteUse(long now) {
 		boolean isFirst = !this.isUsed;
 		this.isUsed = true;
@@ -93,7 +93,7 @@ final class TableCleanup {
 	}
 
 	/**
-	 * Notes that a step has failed.
+	 * Records that a step has failed.
 	 * @param shared the schema of the table for all tenants, if it is known
 	 */
 	void failed(Exception failure, @Nullable String shared, long now) {

@@ -91,7 +91,10 @@ public final class TransactionFence {
 
 	private final LateReaders lateReaders = new LateReaders();
 
-	/** The token that the readers of each seat share, for as long as the seat is used. */
+	/**
+	 * The token that the readers of each reader slot share, for as long as the slot is
+	 * used.
+	 */
 	private final Map<QuorumLease, ReaderSlotToken> readerSlotTokens = Collections.synchronizedMap(new WeakHashMap<>());
 
 	/**

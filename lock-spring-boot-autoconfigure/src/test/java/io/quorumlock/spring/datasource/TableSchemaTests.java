@@ -86,9 +86,9 @@ class TableSchemaTests {
 			RUNNING, USED,    T1
 			RUNNING, RUNNING, refused
 			""")
-	void tablesOfTheLegacySettingsNeedEvidence(Tables own, Tables former, String expected) throws SQLException {
+	void tablesOfTheLegacySettingsNeedEvidence(Tables own, Tables legacy, String expected) throws SQLException {
 		create("T1", own);
-		create("PUBLIC", former);
+		create("PUBLIC", legacy);
 		this.pool.setSchema("T1");
 		requireChoice(Wrapper.DECORATOR.around(this.pool), expected);
 	}

@@ -94,8 +94,7 @@ class RareMappingsTests extends OpenView {
 		assertThat(flight().seats).hasSize(1);
 		this.service.locked(() -> assertThat(flight().seats).hasSize(1));
 		change("update seat set flight_id = 1");
-		this.service
-			.locked(() -> assertThat(flight().seats).extracting((readerSlot) -> readerSlot.id).containsOnly(1, 3));
+		this.service.locked(() -> assertThat(flight().seats).extracting((seat) -> seat.id).containsOnly(1, 3));
 	}
 
 	@Test
@@ -112,9 +111,9 @@ class RareMappingsTests extends OpenView {
 
 	@Test
 	void secondMappingOfAForeignKeyDoesNotShowWhatTheSessionHasWritten() {
-		Seat readerSlot = this.entities.find(Seat.class, 3);
-		asCaller(true, () -> flight().seats.add(readerSlot));
-		this.service.locked(() -> assertThat(readerSlot.flightId).isNull());
+		Seat seat = this.entities.find(Seat.class, 3);
+		asCaller(true, () -> flight().seats.add(seat));
+		this.service.locked(() -> assertThat(seat.flightId).isNull());
 	}
 
 	@Test
@@ -128,11 +127,11 @@ class RareMappingsTests extends OpenView {
 
 	@Test
 	void columnThatHibernateNeverWritesIsRefreshedInAnEntityThatWasJustSaved() {
-		Seat readerSlot = new Seat();
-		readerSlot.id = 4;
-		asCaller(true, () -> this.entities.persist(readerSlot));
+		Seat seat = new Seat();
+		seat.id = 4;
+		asCaller(true, () -> this.entities.persist(seat));
 		change("update seat set flight_id = 1 where id = 4");
-		this.service.locked(() -> assertThat(readerSlot.flightId).isOne());
+		this.service.locked(() -> assertThat(seat.flightId).isOne());
 	}
 
 	@Test

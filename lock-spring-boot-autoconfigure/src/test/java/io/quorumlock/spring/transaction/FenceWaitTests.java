@@ -327,8 +327,8 @@ class FenceWaitTests {
 			Ticker ticker = Mockito.mock();
 			assertThat(new FenceWait(null, accounts.hasty(), ticker).secondsLeft()).isEqualTo(30);
 			assertThat(new FenceWait(null, accounts.ordinary(), ticker).secondsLeft()).isEqualTo(40);
-			assertThat(new FenceWait(SHORT, accounts.patient(), ticker).secondsLeft()).isOne();
-			FenceWait wait = new FenceWait(null, accounts.patient(), ticker);
+			assertThat(new FenceWait(SHORT, accounts.waitsLong(), ticker).secondsLeft()).isOne();
+			FenceWait wait = new FenceWait(null, accounts.waitsLong(), ticker);
 			BDDMockito.given(ticker.nanos())
 				.willReturn(0L, Duration.ofMillis(20_500).toNanos(), Duration.ofHours(1).toNanos());
 			assertThat(List.of(wait.secondsLeft(), wait.secondsLeft(), wait.secondsLeft())).containsExactly(120, 100,
@@ -512,8 +512,8 @@ class FenceWaitTests {
 			return LeaseScope.all();
 		}
 
-		@DistributedLock(name = "patient", waitTime = "2m")
-		public List<Lease> patient() {
+		@DistributedLock(name = "waitsLong", waitTime = "2m")
+		public List<Lease> waitsLong() {
 			return LeaseScope.all();
 		}
 

@@ -301,8 +301,8 @@ class ReadWriteFenceTests {
 			assertThat(count(requests, () -> pay(holders.writer())) - unlocked).as("first use")
 				.isEqualTo(isPostgres ? 1 : plain + 1);
 			List<Lease> writers = holders.writersOnTheSameReaderSlots();
-			assertThat(count(requests, () -> pay(writers.get(0))) - unlocked).as("new seats").isEqualTo(plain);
-			assertThat(count(requests, () -> pay(writers.get(1))) - unlocked).as("same seats").isEqualTo(plain);
+			assertThat(count(requests, () -> pay(writers.get(0))) - unlocked).as("new reader slots").isEqualTo(plain);
+			assertThat(count(requests, () -> pay(writers.get(1))) - unlocked).as("same reader slots").isEqualTo(plain);
 			assertThat(count(requests, () -> pay(writers.get(1))) - unlocked).as("same lease").isOne();
 			Lease reader = holders.reader();
 			assertThat(count(requests, () -> pay(reader)) - unlocked).as("first reader")

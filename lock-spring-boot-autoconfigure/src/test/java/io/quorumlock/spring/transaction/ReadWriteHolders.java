@@ -84,7 +84,10 @@ final class ReadWriteHolders implements AutoCloseable {
 		return held.stream().map(ReadWriteHolders::paused).toList();
 	}
 
-	/** Returns two writers, of which the first has handed its seats on to the second. */
+	/**
+	 * Returns two writers, of which the first has handed its reader slots on to the
+	 * second.
+	 */
 	List<Lease> writersOnTheSameReaderSlots() {
 		for (;;) {
 			List<CompletableFuture<Lease>> line = Stream

@@ -94,8 +94,8 @@ public interface AmbientTransaction {
 	}
 
 	/**
-	 * Runs a call whose work ends when its method returns, and watches what becomes of
-	 * its transactions.
+	 * Runs a call whose work ends when its method returns, and tracks what becomes of its
+	 * transactions.
 	 */
 	default @Nullable Object watch(MethodCall call, LockedCall work) throws Throwable {
 		return work.run();

@@ -53,9 +53,10 @@ import org.slf4j.LoggerFactory;
  * holders, either the later one raises the slot of the former one, or the former one
  * finds a higher token.
  * <p>
- * The readers of a read-write lock use the slots of their seat, as a leader uses those of
- * its role. A writer has a slot of the lock itself and one of each seat. Its
- * {@link Slots} take as many requests as a single slot.
+ * Each reader slot of a read-write lock is a stored name of its own. Its readers use the
+ * documents of that name, as a leader uses those of its role. A writer has one document
+ * of the lock itself and one of each reader slot. Its {@link Slots} take as many requests
+ * as a single slot.
  * <p>
  * Thread-safe. The class remembers which slots it has raised, but the documents alone
  * decide whether a transaction may enter.
