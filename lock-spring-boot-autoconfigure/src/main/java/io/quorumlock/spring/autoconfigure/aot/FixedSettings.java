@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 
+import javax.sql.DataSource;
+
 import io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.jdbc.DatabaseStoreType;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.store.Store;
@@ -99,8 +100,8 @@ final class FixedSettings {
 		if (hasStore) {
 			effects.put(NODES, StoreTypes.describe(stores));
 		}
-		if (DatabaseStoreType.hasDataSource(this.beans)) {
-			boolean databaseVotes = hasStore && stores.stream().anyMatch(DatabaseStoreType.class::isInstance);
+		if (BeanNames.has(this.beans, DataSource.class)) {
+			boolean databaseVotes = hasStore && stores.stream().anyMatch((store) -> store.claims("datasource"));
 			boolean hasUrl = !text(URL).isEmpty();
 			if (databaseVotes) {
 				effects.put(URL, hasUrl ? "locks in the database of that URL" : "locks in its DataSource");

@@ -10,7 +10,7 @@ import io.quorumlock.spring.autoconfigure.store.Store;
  * The application's database as a node, which keeps the locks either alone or in a quorum
  * with other stores.
  */
-public interface DatabaseNode extends Store {
+interface DatabaseNode extends Store {
 
 	/** The entry in {@code lock.nodes} that stands for the database. */
 	String NAME = InstanceRows.NODE;

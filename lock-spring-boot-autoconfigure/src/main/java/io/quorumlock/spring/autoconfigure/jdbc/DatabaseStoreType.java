@@ -17,7 +17,7 @@ import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.env.Environment;
 
 /** A database that is reached through JDBC, as a type of store. */
-public final class DatabaseStoreType implements StoreType {
+final class DatabaseStoreType implements StoreType {
 
 	@Override
 	public String description() {
@@ -54,15 +54,10 @@ public final class DatabaseStoreType implements StoreType {
 		if (OnJdbcUrl.isSet(environment)) {
 			return Optional.of(StoreReason.JDBC_URL);
 		}
-		if (hasDataSource(beans)) {
+		if (!new DataSourceBeans(beans).isEmpty()) {
 			return Optional.of(StoreReason.DATA_SOURCE);
 		}
 		return hasR2dbc(beans) ? Optional.of(StoreReason.R2DBC) : Optional.empty();
-	}
-
-	/** Returns whether the application has a {@code DataSource} bean. */
-	public static boolean hasDataSource(ConfigurableListableBeanFactory beans) {
-		return !new DataSourceBeans(beans).isEmpty();
 	}
 
 	/**

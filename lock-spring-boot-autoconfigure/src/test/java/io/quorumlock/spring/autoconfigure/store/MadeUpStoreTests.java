@@ -14,7 +14,6 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.jdbc.DatabaseNode;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
@@ -84,7 +83,7 @@ class MadeUpStoreTests {
 		unlisted.run((context) -> assertThat(context.getBean(LeaseNodes.class).nodes()).extracting(LeaseNode::name)
 			.containsExactly("abacus://one"));
 		unlisted.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class))
-			.run((context) -> assertThat(context).hasSingleBean(DatabaseNode.class).doesNotHaveBean("lockAbacus"));
+			.run((context) -> assertThat(context).hasBean("lockDatabaseNode").doesNotHaveBean("lockAbacus"));
 	}
 
 	@ParameterizedTest

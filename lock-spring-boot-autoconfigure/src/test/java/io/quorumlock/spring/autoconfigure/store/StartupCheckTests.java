@@ -24,7 +24,6 @@ import io.quorumlock.redis.connection.LettuceLeaseNode;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Unhurried;
-import io.quorumlock.spring.autoconfigure.jdbc.DatabaseStoreType;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
@@ -292,7 +291,7 @@ class StartupCheckTests {
 	@EnumSource(names = { "UNREACHABLE", "SILENT", "CREDENTIALS", "PERMISSION", "REPLICA", "REFUSED", "OTHER" })
 	void remedyForADatabaseIsNotAboutRedis(Kind kind) {
 		FailureAnalysis analysis = new UnusableNodesFailureAnalyzer().analyze(new UnusableNodesException(1, 1,
-				Map.of("db", new NodeProblem(kind, "the reason")), Map.of("db", new DatabaseStoreType())));
+				Map.of("db", new NodeProblem(kind, "the reason")), Map.of("db", database())));
 		assertThat(analysis.getDescription()).contains("The database cannot be used for locks", "db: the reason");
 		assertThat(analysis.getAction()).contains("database").doesNotContainIgnoringCase("redis");
 	}
@@ -301,8 +300,12 @@ class StartupCheckTests {
 	void missingTablesAreNotAnsweredWithAWarning() {
 		FailureAnalysis analysis = new UnusableNodesFailureAnalyzer().analyze(new UnusableNodesException(1, 1,
 				Map.of("database", new NodeProblem(Kind.TABLES, "tables are missing", "create table")),
-				Map.of("database", new DatabaseStoreType())));
+				Map.of("database", database())));
 		assertThat(analysis.getAction()).contains("create table").doesNotContain("lock.startup-check");
+	}
+
+	private static StoreType database() {
+		return StoreTypes.load(null).listed(List.of("datasource")).get(0);
 	}
 
 	private void refuses(String reason, String remedy, String... uris) {
