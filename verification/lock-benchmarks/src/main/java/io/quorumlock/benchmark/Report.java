@@ -159,12 +159,10 @@ public final class Report {
 		return sections;
 	}
 
-	private static String show(List<Double> rounds) {
-		List<Double> sorted = rounds.stream().sorted().toList();
-		int last = sorted.size() - 1;
-		double median = (sorted.get(last / 2) + sorted.get((last + 1) / 2)) / 2;
-		return (last == 0) ? show(median)
-				: "%s (%s–%s)".formatted(show(median), show(sorted.get(0)), show(sorted.get(last)));
+	private static String show(List<Double> values) {
+		Rounds rounds = new Rounds(values);
+		return (values.size() == 1) ? show(rounds.median())
+				: "%s (%s–%s)".formatted(show(rounds.median()), show(rounds.smallest()), show(rounds.largest()));
 	}
 
 	private static String show(double number) {

@@ -13,8 +13,8 @@ final class FootprintResults {
 
 			A service with PostgreSQL, JPA, Flyway, Spring MVC, Actuator and two scheduled jobs was started without
 			locks, with ShedLock, and with each of the two starters. The table shows what each library adds until
-			the service is ready. The processor time is the median of %s rounds, and the brackets hold the middle
-			half of the rounds.
+			the service is ready. The allocation is that of the main thread, and is mostly garbage by then. The
+			figures are the medians of %s rounds, and the brackets hold the middle half of the rounds.
 
 			The processor time varies widely from start to start, so a difference of a few percent means nothing.
 			On a database, both starters run the same code of the library.

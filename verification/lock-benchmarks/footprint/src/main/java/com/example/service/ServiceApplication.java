@@ -2,6 +2,8 @@ package com.example.service;
 
 import java.lang.management.ManagementFactory;
 
+import com.sun.management.ThreadMXBean;
+
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -18,7 +20,9 @@ public class ServiceApplication {
 		try (ConfigurableApplicationContext context = SpringApplication.run(ServiceApplication.class, arguments)) {
 			long millis = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
 			long classes = ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
-			System.out.println("STARTED " + classes + " " + millis);
+			long bytes = ((ThreadMXBean) ManagementFactory.getThreadMXBean()).getCurrentThreadAllocatedBytes();
+			int definitions = context.getBeanDefinitionCount();
+			System.out.println("STARTED " + classes + " " + millis + " " + definitions + " " + bytes);
 		}
 	}
 

@@ -7,18 +7,19 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.IntToDoubleFunction;
+import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
 
 import io.quorumlock.benchmark.Report;
+import io.quorumlock.benchmark.Rounds;
 import io.quorumlock.benchmark.footprint.Service.Start;
 import io.quorumlock.testkit.PostgresDatabase;
 
 import org.springframework.util.FileSystemUtils;
 
 /**
- * Compares the jars, the classes and the processor time with which a service starts,
- * without locks, with ShedLock and with each of the two starters.
+ * Compares the jars, classes, beans, allocation and processor time with which a service
+ * starts, without locks, with ShedLock and with each of the two starters.
  */
 public final class Footprint {
 
@@ -28,15 +29,22 @@ public final class Footprint {
 			repository.
 
 			The service in the folder `footprint` has PostgreSQL, JPA, Flyway, Spring MVC, Actuator and two scheduled
-			jobs. Each build of it starts in a JVM with default options, and reports its loaded classes and the
-			processor time of all its threads when it is ready. The classes include those that the JVM generates for
-			lambdas. The builds take turns, after one start each that creates the tables and is not counted. Each
-			start is compared with the start without locks in the same round. The figures are medians, and the
-			brackets hold the middle half of the rounds.
+			jobs. Each build of it starts in a JVM with default options, and reports these figures when it is ready:
+
+			- the loaded classes, including those that the JVM generates for lambdas
+			- the bean definitions, including those of configuration classes
+			- the bytes that the main thread has allocated, most of which are garbage by then. The work of other
+			  threads, such as those that talk to the store, is not included
+			- the processor time of all threads
+
+			The builds take turns, after one start each that creates the tables and is not counted. Each start is
+			compared with the start without locks in the same round. The figures are medians, and the brackets hold
+			the middle half of the rounds.
 			""";
 
 	private static final List<String> COLUMNS = List.of("Library", "Jars added", "Size of these jars [MB]",
-			"Classes added", "Processor time [s]", "Processor time added [%]");
+			"Classes added", "Bean definitions added", "Allocation added [MB]", "Processor time [s]",
+			"Processor time added [s]", "Processor time added [%]");
 
 	private Footprint() {
 	}
@@ -81,22 +89,27 @@ public final class Footprint {
 			.stream()
 			.filter((jar) -> !none.service().jars().contains(jar))
 			.toList();
-		List<Start> own = build.starts();
-		List<Start> base = none.starts();
-		double[] classes = quartiles(own.size(), (i) -> own.get(i).classes() - base.get(i).classes());
-		double[] seconds = quartiles(own.size(), (i) -> own.get(i).millis() / 1000.0);
-		double[] percent = quartiles(own.size(), (i) -> 100.0 * own.get(i).millis() / base.get(i).millis() - 100);
+		Rounds seconds = compare(build, none, (own, base) -> (own.millis() - base.millis()) / 1000.0);
+		Rounds percent = compare(build, none, (own, base) -> 100.0 * own.millis() / base.millis() - 100);
 		return List.of(build.name(), Integer.toString(added.size()),
 				format("%.1f", added.stream().mapToLong((jar) -> jar.toFile().length()).sum() / 1e6),
-				format("%,.0f", classes[1]), format("%.1f", seconds[1]),
-				build.equals(none) ? "0" : format("%.0f (%.0f to %.0f)", percent[1], percent[0], percent[2]));
+				format("%,.0f", compare(build, none, (own, base) -> own.classes() - base.classes()).median()),
+				format("%.0f", compare(build, none, (own, base) -> own.definitions() - base.definitions()).median()),
+				format("%.1f", compare(build, none, (own, base) -> (own.bytes() - base.bytes()) / 1e6).median()),
+				format("%.1f", compare(build, none, (own, base) -> own.millis() / 1000.0).median()),
+				build.equals(none) ? "0" : withQuartiles("%.1f (%.1f to %.1f)", seconds),
+				build.equals(none) ? "0" : withQuartiles("%.0f (%.0f to %.0f)", percent));
 	}
 
-	/** Returns the lower quartile, the median and the upper quartile of the rounds. */
-	private static double[] quartiles(int rounds, IntToDoubleFunction figure) {
-		double[] sorted = IntStream.range(0, rounds).mapToDouble(figure).sorted().toArray();
-		int last = rounds - 1;
-		return new double[] { sorted[last / 4], (sorted[last / 2] + sorted[rounds / 2]) / 2, sorted[last - last / 4] };
+	/** Computes a figure from the two starts of each round. */
+	private static Rounds compare(Build build, Build none, ToDoubleBiFunction<Start, Start> figure) {
+		return new Rounds(IntStream.range(0, build.starts().size())
+			.mapToObj((round) -> figure.applyAsDouble(build.starts().get(round), none.starts().get(round)))
+			.toList());
+	}
+
+	private static String withQuartiles(String pattern, Rounds rounds) {
+		return format(pattern, rounds.median(), rounds.lowerQuartile(), rounds.upperQuartile());
 	}
 
 	private static String format(String pattern, Object... figures) {

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  */
 record Service(Path classes, List<Path> jars) {
 
-	private static final Pattern STARTED = Pattern.compile("^STARTED (\\d+) (\\d+)$", Pattern.MULTILINE);
+	private static final Pattern STARTED = Pattern.compile("^STARTED (\\d+) (\\d+) (\\d+) (\\d+)$", Pattern.MULTILINE);
 
 	/** Builds the service in a directory, with one of the profiles of its POM. */
 	static Service build(Path project, String profile) throws IOException {
@@ -47,7 +47,8 @@ record Service(Path classes, List<Path> jars) {
 		if (!started.find()) {
 			throw new IllegalStateException("The service has not reported its start:\n" + output);
 		}
-		return new Start(Long.parseLong(started.group(1)), Long.parseLong(started.group(2)));
+		return new Start(Long.parseLong(started.group(1)), Long.parseLong(started.group(2)),
+				Long.parseLong(started.group(3)), Long.parseLong(started.group(4)));
 	}
 
 	private static String run(String... command) throws IOException {
@@ -64,8 +65,10 @@ record Service(Path classes, List<Path> jars) {
 	 *
 	 * @param classes the classes that the JVM has loaded
 	 * @param millis the processor time of all its threads
+	 * @param definitions the bean definitions of the application context
+	 * @param bytes what the main thread has allocated
 	 */
-	record Start(long classes, long millis) {
+	record Start(long classes, long millis, long definitions, long bytes) {
 	}
 
 }
