@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -11,12 +12,12 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.boot.BootVersion;
+import io.quorumlock.spring.boot.OptionalLibrary;
 import io.quorumlock.spring.boot.RedisCacheWriters;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.leader.LeaderInspection;
@@ -34,9 +35,7 @@ import io.quorumlock.spring.lock.advice.LockMode;
 import io.quorumlock.spring.lock.advice.LockSourceResolver;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.AnnotationReader;
-import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.method.EarlyBeans;
-import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyReach;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
@@ -61,6 +60,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.cache.config.CacheManagementConfigUtils;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -79,23 +79,22 @@ import org.springframework.core.env.Environment;
  */
 @Configuration(proxyBeanMethods = false)
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-@Import({ AutoProxyRegistrar.class, JobConfiguration.class, LeaderMetricsConfiguration.class, Resilience4jCheck.class,
-		SchedulingCheck.class })
+@Import({ AutoProxyRegistrar.class, JobConfiguration.class })
 class AnnotatedMethodConfiguration {
 
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static LeasedMethodAdvisor distributedLockAdvisor(ObjectProvider<LockManager> locks,
 			ObjectProvider<AmbientTransaction> transaction, ObjectProvider<CallObservations> observations,
-			ObjectProvider<LockSettings> settings, ObjectProvider<DeclaredNames> names,
-			ObjectProvider<BlockReports> reports, ObjectProvider<JobCoordinator> coordinator, Environment environment,
+			ObjectProvider<LockSettings> settings, ObjectProvider<BlockReports> reports,
+			ObjectProvider<JobCoordinator> coordinator, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
 		LockSourceResolver sources = new LockSourceResolver(locks::getObject,
 				isObserving(environment) ? reports::getObject : null, coordinator::getObject,
 				takesFormerArrayKeys(environment));
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
 				new CachedValueInterceptor(
-						leased(reader(settings, names, environment, beanFactory), sources, transaction, observations)));
+						leased(reader(settings, environment, beanFactory), sources, transaction, observations)));
 	}
 
 	// This advice runs inside the lock's advice, to see the method's own lock
@@ -118,7 +117,7 @@ class AnnotatedMethodConfiguration {
 			Environment environment, ConfigurableListableBeanFactory beanFactory) {
 		int order = order(environment);
 		LeaderWorkSourceResolver sources = new LeaderWorkSourceResolver(election::getObject,
-				() -> skips.getIfAvailable(() -> SkipListener.NONE), coordinator::getObject,
+				() -> skips.getIfAvailable(() -> skipCounter(beanFactory)), coordinator::getObject,
 				() -> beanFactory.getBeanProvider(ListenerGate.class).getIfAvailable(() -> ListenerGate.NONE));
 		return new LeasedMethodAdvisor(LeaderOnly.class, ProxyMode.of(beanFactory),
 				(order > Integer.MIN_VALUE) ? order - 1 : order,
@@ -131,48 +130,6 @@ class AnnotatedMethodConfiguration {
 			ObjectProvider<LockObservationConvention> convention, TimeSource time) {
 		return new CallObservations(registry.getIfUnique(() -> ObservationRegistry.NOOP), convention.getIfUnique(),
 				time);
-	}
-
-	@Bean
-	LockInspection lockInspection(ObjectProvider<LockSettings> settings, ObjectProvider<DeclaredNames> names,
-			ObjectProvider<QuorumLockManager> manager, LockPolicy policy, Environment environment,
-			ConfigurableListableBeanFactory beanFactory, JobCoordinator coordinator) {
-		return new LockInspection(reader(settings, names, environment, beanFactory),
-				new ProxyReach(ProxyMode.of(beanFactory)), new Manager() {
-
-					@Override
-					public boolean exists() {
-						return BeanNames.has(beanFactory, LockManager.class);
-					}
-
-					@Override
-					public boolean fencesTransactions() {
-						return beanFactory.containsBean("lockTransactionFence")
-								|| beanFactory.containsBean("lockMongoTransactionFence");
-					}
-
-					@Override
-					public void declare(String name, LockAccess access) {
-						// A plain lock is no reason to create a lazy lock manager now
-						if (access != LockAccess.PLAIN || hasLockManagerYet(beanFactory)) {
-							// A mock has no engine
-							Optional.ofNullable(manager.getIfUnique())
-								.map(QuorumLockManager::engine)
-								.ifPresent((engine) -> engine.readWrite().kinds().declare(name, access));
-						}
-					}
-
-					@Override
-					public void require(Duration leaseTime) {
-						manager.ifAvailable((each) -> each.engine().settings().requireLeaseTime(leaseTime));
-					}
-
-				}, policy, isObserving(environment) ? null : coordinator);
-	}
-
-	private static boolean hasLockManagerYet(ConfigurableListableBeanFactory beanFactory) {
-		return Stream.of(beanFactory.getBeanNamesForType(QuorumLockManager.class, false, false))
-			.anyMatch(beanFactory::containsSingleton);
 	}
 
 	@Bean
@@ -202,28 +159,73 @@ class AnnotatedMethodConfiguration {
 		return new EarlyBeans();
 	}
 
-	@Bean
-	AnnotatedMethodScanner lockAnnotatedMethodScanner(ConfigurableListableBeanFactory beanFactory,
-			ObjectProvider<MethodInspection<?>> inspections, EarlyBeans earlyBeans, ShutdownOrder shutdownOrder) {
-		shutdownOrder.endBeforeLocks("lockScheduledRuns");
-		return new AnnotatedMethodScanner(beanFactory, inspections.orderedStream().toList(), earlyBeans,
-				shutdownOrder::endBeforeLocks);
-	}
-
-	@Bean(ContextHierarchyCheck.NAME)
-	ContextHierarchyCheck lockContextHierarchyCheck() {
-		return new ContextHierarchyCheck();
+	// Comes before the scanner, because its first check does
+	@Bean(StartupChecks.NAME)
+	StartupChecks lockStartupChecks(AnnotatedMethodScanner lockAnnotatedMethodScanner, LockProperties properties,
+			ConfigurableApplicationContext context) {
+		return new StartupChecks(lockAnnotatedMethodScanner, properties, context);
 	}
 
 	@Bean
-	ShutdownOrder lockShutdownOrder(ConfigurableListableBeanFactory beanFactory) {
-		return new ShutdownOrder(beanFactory);
+	AnnotatedMethodScanner lockAnnotatedMethodScanner(ObjectProvider<LockSettings> settings,
+			LeaderInspection lockLeaderInspection, JobCoordinator coordinator, EarlyBeans lockEarlyBeans,
+			Environment environment, ConfigurableListableBeanFactory beanFactory) {
+		return new AnnotatedMethodScanner(beanFactory,
+				List.of(lockInspection(settings, environment, beanFactory, coordinator), lockLeaderInspection),
+				lockEarlyBeans);
 	}
 
-	private static LockDefinitionReader reader(ObjectProvider<LockSettings> settings,
-			ObjectProvider<DeclaredNames> names, Environment environment, ConfigurableBeanFactory beanFactory) {
+	private static LockInspection lockInspection(ObjectProvider<LockSettings> settings, Environment environment,
+			ConfigurableListableBeanFactory beanFactory, JobCoordinator coordinator) {
+		ObjectProvider<QuorumLockManager> manager = beanFactory.getBeanProvider(QuorumLockManager.class);
+		return new LockInspection(reader(settings, environment, beanFactory), new ProxyReach(ProxyMode.of(beanFactory)),
+				new Manager() {
+
+					@Override
+					public boolean exists() {
+						return BeanNames.has(beanFactory, LockManager.class);
+					}
+
+					@Override
+					public boolean fencesTransactions() {
+						return beanFactory.containsBean("lockTransactionFence")
+								|| beanFactory.containsBean("lockMongoTransactionFence");
+					}
+
+					@Override
+					public void declare(String name, LockAccess access) {
+						// A plain lock is no reason to create a lazy lock manager now
+						if (access != LockAccess.PLAIN || hasLockManagerYet(beanFactory)) {
+							// A mock has no engine
+							Optional.ofNullable(manager.getIfUnique())
+								.map(QuorumLockManager::engine)
+								.ifPresent((engine) -> engine.readWrite().kinds().declare(name, access));
+						}
+					}
+
+					@Override
+					public void require(Duration leaseTime) {
+						manager.ifAvailable((each) -> each.engine().settings().requireLeaseTime(leaseTime));
+					}
+
+				}, settings.getObject().policy(), isObserving(environment) ? null : coordinator);
+	}
+
+	private static boolean hasLockManagerYet(ConfigurableListableBeanFactory beanFactory) {
+		return Stream.of(beanFactory.getBeanNamesForType(QuorumLockManager.class, false, false))
+			.anyMatch(beanFactory::containsSingleton);
+	}
+
+	private static SkipListener skipCounter(ConfigurableListableBeanFactory beanFactory) {
+		return OptionalLibrary.MICROMETER.isPresent(beanFactory.getBeanClassLoader()) ? new SkipCounter(beanFactory)
+				: SkipListener.NONE;
+	}
+
+	private static LockDefinitionReader reader(ObjectProvider<LockSettings> settings, Environment environment,
+			ConfigurableBeanFactory beanFactory) {
 		return new LockDefinitionReader(environment::resolveRequiredPlaceholders,
-				JobConfiguration.schedules(beanFactory), () -> settings.getObject()::times, names::getObject);
+				JobConfiguration.schedules(beanFactory), () -> settings.getObject()::times,
+				() -> settings.getObject().names());
 	}
 
 	static LeaderDefinitionReader leaderReader(Environment environment, ConfigurableBeanFactory beanFactory) {
@@ -249,7 +251,7 @@ class AnnotatedMethodConfiguration {
 
 	// Reads the environment, because the advisor is created before LockProperties can be
 	// bound.
-	private static boolean isObserving(Environment environment) {
+	static boolean isObserving(Environment environment) {
 		return Binder.get(environment).bind("lock.mode", LockMode.class).orElse(null) == LockMode.OBSERVE;
 	}
 

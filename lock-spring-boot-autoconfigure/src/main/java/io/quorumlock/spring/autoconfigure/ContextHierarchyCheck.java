@@ -24,9 +24,7 @@ import org.springframework.aop.framework.autoproxy.InfrastructureAdvisorAutoProx
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -36,10 +34,7 @@ import org.springframework.util.ClassUtils;
  * The library does not add its advice to another context. It learns of most children only
  * when their beans exist, and a new proxy could keep an application from starting.
  */
-final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshedEvent> {
-
-	/** The name of this bean, which each context with the library's advice has. */
-	static final String NAME = "lockContextHierarchyCheck";
+final class ContextHierarchyCheck {
 
 	private static final String MANAGER = "org.springframework.transaction.PlatformTransactionManager";
 
@@ -47,15 +42,13 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 
-	@Override
-	public void onApplicationEvent(ContextRefreshedEvent event) {
-		ApplicationContext context = event.getApplicationContext();
+	/** Checks a context that has just been refreshed, or else its ancestors. */
+	void checkFamilyOf(ApplicationContext context) {
 		ApplicationContext parent = context.getParent();
-		// All ancestors receive the event, and the nearest check handles it
-		if (parent == null || !context.containsBean(NAME) || context.getBean(NAME) != this) {
+		if (parent == null) {
 			return;
 		}
-		if (parent.containsBean(NAME)) {
+		if (parent.containsBean(StartupChecks.NAME)) {
 			check(context);
 			return;
 		}
@@ -100,7 +93,7 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 	/** The library listens only to the transaction managers of its own contexts. */
 	private void checkTransactions(ConfigurableListableBeanFactory beans) {
 		ClassLoader loader = beans.getBeanClassLoader();
-		if (!beans.containsLocalBean(NAME) && ClassUtils.isPresent(MANAGER, loader)) {
+		if (!beans.containsLocalBean(StartupChecks.NAME) && ClassUtils.isPresent(MANAGER, loader)) {
 			for (String bean : beans.getBeanNamesForType(ClassUtils.resolveClassName(MANAGER, loader), true, false)) {
 				warn("The transactions of bean '" + bean + "' are not fenced, and can commit after their lock is lost, "
 						+ "because the library is not configured in the application context of that bean. Move the "
@@ -116,9 +109,9 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 	private static @Nullable String warning(ConfigurableListableBeanFactory beans, String bean, LeasedMethod method) {
 		LeaderOnly leader = AnnotationLookup.find(LeaderOnly.class, method.type(), method.method());
 		boolean needsLifecycle = leader != null || !TaskOwners.annotations(method.method()).isEmpty();
-		boolean isConfigured = beans.containsLocalBean(NAME);
+		boolean isConfigured = beans.containsLocalBean(StartupChecks.NAME);
 		if (!isConfigured && !inheritsAdvice(beans, bean, method)) {
-			boolean canImport = !needsLifecycle && beans.containsBean(NAME);
+			boolean canImport = !needsLifecycle && beans.containsBean(StartupChecks.NAME);
 			return method + " runs WITHOUT its lock or role, because the library is not configured in the application "
 					+ "context of its bean. Move the bean to the context that has the auto-configuration"
 					+ (canImport ? ", or add @ImportAutoConfiguration(LockAutoConfiguration.class) to the child context"
@@ -146,7 +139,7 @@ final class ContextHierarchyCheck implements ApplicationListener<ContextRefreshe
 			return EarlyBeans.isAdvised(bean, method.annotationType());
 		}
 		Object creator = beans.getSingleton(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME);
-		return beans.containsBean(NAME) && creator != null
+		return beans.containsBean(StartupChecks.NAME) && creator != null
 				&& !(creator instanceof InfrastructureAdvisorAutoProxyCreator);
 	}
 

@@ -11,7 +11,6 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.lock.advice.LockTimes;
-import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.schedule.item.CoordinatedJobs;
 import io.quorumlock.spring.schedule.item.ItemJobs;
 import io.quorumlock.spring.schedule.item.ItemQueue;
@@ -65,11 +64,11 @@ class JobConfiguration {
 	 */
 	JobConfiguration(ConfigurableApplicationContext context, TimeSource lockTimeSource, TaskOwners lockTaskOwners,
 			ObjectProvider<QuorumLockManager> manager, ObjectProvider<LeaderElection> election,
-			ObjectProvider<LockSettings> settings, ObjectProvider<DeclaredNames> names) {
+			ObjectProvider<LockSettings> settings) {
 		this.context = context;
 		this.time = lockTimeSource;
 		this.store = SingletonSupplier.of(() -> storeOf(manager.getIfUnique(), context));
-		this.requests = itemRequests(SingletonSupplier.of(settings::getObject), SingletonSupplier.of(names::getObject));
+		this.requests = itemRequests(SingletonSupplier.of(settings::getObject));
 		ConfigurableListableBeanFactory beans = context.getBeanFactory();
 		Supplier<LeaderElection> roles = SingletonSupplier.of(election::getObject);
 		ApplicationState application = new ApplicationState(context::isClosed);
@@ -108,10 +107,9 @@ class JobConfiguration {
 				: JobStore.of(manager.engine());
 	}
 
-	private static Function<LockName, LeaseRequest> itemRequests(Supplier<LockSettings> settings,
-			Supplier<DeclaredNames> names) {
+	private static Function<LockName, LeaseRequest> itemRequests(Supplier<LockSettings> settings) {
 		return (item) -> {
-			LockTimes times = settings.get().times(names.get().keyOf(item.name()));
+			LockTimes times = settings.get().times(settings.get().names().keyOf(item.name()));
 			// An item needs no minimum hold time, because its saved run already keeps it
 			// from being repeated.
 			return new LeaseRequest(item, times.leaseTime(), times.waitTime(), times.maxHold(), null, null);

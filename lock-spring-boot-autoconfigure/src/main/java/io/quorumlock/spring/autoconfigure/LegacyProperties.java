@@ -8,11 +8,8 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
@@ -20,7 +17,7 @@ import org.springframework.core.env.MapPropertySource;
  * Keeps renamed properties working under their former names, and logs one warning that
  * lists all properties to change. It runs before the properties are bound.
  */
-class LegacyProperties implements BeanFactoryPostProcessor {
+final class LegacyProperties {
 
 	private static final String NEW_SERVERS = "A new server is quarantined in the same way as a restarted "
 			+ "server. In tests that start a server, set 'lock.restart-guard' to 0.";
@@ -40,10 +37,10 @@ class LegacyProperties implements BeanFactoryPostProcessor {
 
 	private static final Logger logger = LoggerFactory.getLogger(LegacyProperties.class);
 
-	@Override
-	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
-		ConfigurableEnvironment environment = beanFactory.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME,
-				ConfigurableEnvironment.class);
+	private LegacyProperties() {
+	}
+
+	static void apply(ConfigurableEnvironment environment) {
 		Binder binder = Binder.get(environment);
 		Set<String> advice = new TreeSet<>();
 		Map<String, Object> values = new HashMap<>();

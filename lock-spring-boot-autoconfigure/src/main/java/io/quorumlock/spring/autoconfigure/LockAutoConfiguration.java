@@ -1,41 +1,55 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.time.Duration;
 import java.util.Comparator;
+import java.util.function.Function;
 
-import io.quorumlock.quorum.engine.LockPolicy;
+import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
-import io.quorumlock.spring.autoconfigure.properties.PolicySettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.store.NoStoreCheck;
 import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
-import io.quorumlock.spring.method.DeclaredNames;
+import io.quorumlock.spring.leader.LeaderInspection;
+import io.quorumlock.spring.leader.RoleCampaigns;
+import io.quorumlock.spring.listener.ListenerRuntimeHints;
+import io.quorumlock.spring.listener.RoleContainers;
+import io.quorumlock.spring.time.TimeSource;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.context.LifecycleProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for distributed locks and leader
  * election, on the {@link LeaseNodes} of a store.
+ * <p>
+ * Each bean definition slows down the start of every application. An object is therefore
+ * a bean only if users may inject or replace it, if Spring has to call it, or if several
+ * configurations share it. A parameter of an internal type has the name of its bean,
+ * which saves Spring a search through all definitions.
  */
 @AutoConfiguration
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties(LockProperties.class)
-@Import({ NoStoreCheck.class, LockEventConfiguration.class, StoreConfiguration.class, LockManagerConfiguration.class,
-		ReplacedLockManager.class, LeaderElectionConfiguration.class, AnnotatedMethodConfiguration.class,
-		ListenerConfiguration.class, TransactionConfiguration.class, ObserveConfiguration.class,
-		AuditMetricsConfiguration.class, DurationUnitCheck.class, EmptyValues.class, LegacyProperties.class,
-		UnknownProperties.class, LockExceptionHandler.class })
+@Import({ LockManagerConfiguration.class, ReplacedLockManager.class, LeaderElectionConfiguration.class,
+		AnnotatedMethodConfiguration.class, ListenerConfiguration.KafkaConfiguration.class,
+		ListenerConfiguration.RabbitConfiguration.class, ListenerConfiguration.JmsConfiguration.class,
+		TransactionConfiguration.class, ObserveConfiguration.class, AuditMetricsConfiguration.class,
+		PropertyChecks.class, LockExceptionHandler.class })
+@ImportRuntimeHints(ListenerRuntimeHints.class)
 public final class LockAutoConfiguration {
 
 	/**
@@ -56,13 +70,19 @@ public final class LockAutoConfiguration {
 	}
 
 	@Bean
-	DeclaredNames lockDeclaredNames(LockProperties properties) {
-		return new DeclaredNames(properties.locks().keySet());
-	}
-
-	@Bean
-	LockPolicy lockPolicy(LockProperties properties, DeclaredNames names) {
-		return new PolicySettings(properties).policy(names::contains);
+	RoleContainers lockLeaderContainers(ObjectProvider<LeaderElection> election,
+			ObjectProvider<LeaderInspection> inspection, ObjectProvider<RoleCampaigns> campaigns,
+			ObjectProvider<LockSettings> settings, ObjectProvider<LifecycleProperties> lifecycle,
+			ApplicationContext context, TimeSource time) {
+		Function<String, Duration> shutdownTimeouts = (role) -> {
+			Duration drain = settings.getObject().roles(inspection.getObject()::roles).apply(role).drainTimeout();
+			Duration phase = lifecycle.getIfAvailable(LifecycleProperties::new).getTimeoutPerShutdownPhase();
+			return (phase.compareTo(drain) < 0) ? phase : drain;
+		};
+		return new RoleContainers(election::getObject, shutdownTimeouts, (role) -> {
+			inspection.getObject().addRole(role);
+			campaigns.getObject().update();
+		}, context, time);
 	}
 
 }

@@ -6,32 +6,84 @@ import java.util.stream.Stream;
 import io.quorumlock.LockManager;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.quorum.rollcall.RollCall;
+import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.properties.LockProperties.Audit;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
+import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.autoconfigure.store.OnStoreNeeded;
+import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.boot.BootVersion;
+import io.quorumlock.spring.event.LockAuditor;
+import io.quorumlock.spring.event.LockEventPublisher;
 import io.quorumlock.spring.time.LockCallbacks;
+import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
+import org.springframework.boot.autoconfigure.condition.SearchStrategy;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Fallback;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 
-/** Configures the lock manager for whichever store the application has. */
+/**
+ * Configures the lock manager for whichever store the application has. The condition of
+ * each bean looks for the beans above it.
+ */
 @Configuration(proxyBeanMethods = false)
-@ConditionalOnSingleCandidate(LeaseNodes.class)
-@Conditional(OnStoreNeeded.class)
 class LockManagerConfiguration {
 
+	private static final String NODES = "lockNodes";
+
+	// The lock manager depends on this bean, so the events during its shutdown are still
+	// published.
 	@Bean
+	@ConditionalOnMissingBean
+	LockEventPublisher lockEventPublisher(ApplicationEventPublisher publisher, ObjectProvider<LockAuditor> auditor,
+			LockProperties properties, TimeSource time) {
+		LockAuditor found = auditor.getIfAvailable();
+		if (found == null && properties.audit().type() != Audit.Type.NONE) {
+			throw new InvalidLockPropertyException("lock.audit.type", properties.audit().type(),
+					"audit events need Spring Boot Actuator", "Add 'spring-boot-starter-actuator'");
+		}
+		return new LockEventPublisher(publisher, found, time);
+	}
+
+	/**
+	 * Joins the stores of the application into one set of nodes. The bean is lazy, so
+	 * that nothing connects unless a lock manager needs it.
+	 */
+	@Bean(NODES)
+	@Lazy
+	@Conditional(OnNodesWanted.class)
+	@ConditionalOnMissingBean(LeaseNodes.class)
+	ConnectedNodes lockNodes(ConfigurableListableBeanFactory beans, Environment environment, LockProperties properties,
+			LockSettings lockSettings, ObjectProvider<TimeSource> time) {
+		// Register the dependencies, so that the nodes are closed before whatever the
+		// stores use, such as a DataSource.
+		for (String store : beans.getBeanNamesForType(Store.class, false, false)) {
+			beans.registerDependentBean(store, NODES);
+		}
+		return ConnectedNodes.connect(beans, environment, properties, lockSettings,
+				SystemTimeSource.unlessDefined(time));
+	}
+
+	@Bean
+	@ConditionalOnSingleCandidate(LeaseNodes.class)
+	@Conditional(OnStoreNeeded.class)
 	LockCallbacks lockCallbacks(Environment environment) {
 		return BootVersion.hasVirtualThreads(environment) ? LockCallbacks.onVirtualThreads()
 				: LockCallbacks.onPlatformThreads();
@@ -44,9 +96,11 @@ class LockManagerConfiguration {
 	 */
 	@Bean
 	@Fallback
-	QuorumLockManager quorumLockManager(ObjectProvider<LeaseNodes> store, LockCallbacks callbacks, LockPolicy policy,
-			LockProperties properties, ObjectProvider<LockListener> listeners, ConfigurableListableBeanFactory beans,
-			TimeSource time) {
+	@ConditionalOnSingleCandidate(LeaseNodes.class)
+	@Conditional(OnStoreNeeded.class)
+	QuorumLockManager quorumLockManager(ObjectProvider<LeaseNodes> store, LockCallbacks lockCallbacks,
+			LockSettings lockSettings, LockProperties properties, ObjectProvider<LockListener> listeners,
+			ConfigurableListableBeanFactory beans, TimeSource time) {
 		for (String name : beans.getBeanNamesForType(LockManager.class, false, false)) {
 			if (!beans.isCurrentlyInCreation(name) && beans.getBean(name) instanceof QuorumLockManager own) {
 				return own;
@@ -57,7 +111,7 @@ class LockManagerConfiguration {
 		Stream.of(beans.getBeanNamesForType(LeaseNodes.class, false, false))
 			.forEach((name) -> beans.registerDependentBean(name, ReplacedLockManager.NAME));
 		QuorumLockManager manager = new QuorumLockManager(nodes.nodes(), nodes.settings(), time, nodes.timers(),
-				time.entropy(), callbacks.executor(), policy);
+				time.entropy(), lockCallbacks.executor(), lockSettings.policy());
 		if (nodes instanceof ConnectedNodes connected) {
 			Optional.ofNullable(connected.refusal()).ifPresent(manager.engine().store()::markMissing);
 		}
@@ -74,6 +128,29 @@ class LockManagerConfiguration {
 		if (rollCall.isNewcomer()) {
 			rollCall.introduction().join();
 		}
+	}
+
+	/**
+	 * Matches if there is a store. With the light starter it also matches without one, so
+	 * that there is a lock manager. The full starter always has the fallback's beans.
+	 */
+	static class OnNodesWanted extends AnyNestedCondition {
+
+		OnNodesWanted() {
+			super(ConfigurationPhase.REGISTER_BEAN);
+		}
+
+		@ConditionalOnBean(value = Store.class, search = SearchStrategy.CURRENT)
+		static class HasStore {
+
+		}
+
+		@ConditionalOnResource(resources = "classpath:" + MissingStore.LIGHT_STARTER)
+		@Conditional(OnStoreNeeded.class)
+		static class HasLightStarter {
+
+		}
+
 	}
 
 }

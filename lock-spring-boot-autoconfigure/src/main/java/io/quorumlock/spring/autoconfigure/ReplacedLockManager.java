@@ -20,6 +20,7 @@ import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 
 /**
  * Lets a test replace the lock manager, for example with {@code @MockitoBean}. The
@@ -27,6 +28,7 @@ import org.springframework.beans.factory.support.RootBeanDefinition;
  * meters and endpoints are already defined and need an engine. This class gives them an
  * engine without a store.
  */
+@ConditionalOnClass(name = "org.springframework.test.context.TestContext")
 class ReplacedLockManager implements BeanFactoryPostProcessor {
 
 	static final String NAME = "quorumLockManager";

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.LeaderOnly;
-import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
@@ -14,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.MergedAnnotation;
@@ -27,7 +25,7 @@ import org.springframework.util.ClassUtils;
  * That happens only to methods that return a future. Other methods stay on the caller's
  * thread, or carry the lease in the Reactor context.
  */
-final class Resilience4jCheck implements SmartInitializingSingleton {
+final class Resilience4jCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(Resilience4jCheck.class);
 
@@ -36,19 +34,15 @@ final class Resilience4jCheck implements SmartInitializingSingleton {
 	private static final String OTHER_THREAD = "on another thread, where Lease.current() and nested calls do not find "
 			+ "the lease and transactions are not fenced";
 
-	private final AnnotatedMethodScanner scanner;
-
 	private final ConfigurableListableBeanFactory beans;
 
-	Resilience4jCheck(AnnotatedMethodScanner scanner, ConfigurableListableBeanFactory beans) {
-		this.scanner = scanner;
+	Resilience4jCheck(ConfigurableListableBeanFactory beans) {
+
 		this.beans = beans;
 	}
 
-	@Override
-	public void afterSingletonsInstantiated() {
-		this.scanner.methods()
-			.stream()
+	void check(List<LeasedMethod> methods) {
+		methods.stream()
 			.filter((method) -> ReturnStyle.of(method.method()) == ReturnStyle.STAGE)
 			.flatMap((method) -> Stream.ofNullable(warning(method)))
 			.distinct()

@@ -5,14 +5,12 @@ import java.util.List;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.boot.BeanNames;
-import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -21,33 +19,23 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
  * Warns at startup of scheduled methods with a lock or a role that never run, because
  * scheduling is not enabled in their application context.
  */
-final class SchedulingCheck implements SmartInitializingSingleton {
+final class SchedulingCheck {
 
 	/** The property that {@code @SpringBootTest} adds to the environment. */
 	private static final String IN_TEST = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
 
 	private static final Logger logger = LoggerFactory.getLogger(SchedulingCheck.class);
 
-	private final AnnotatedMethodScanner scanner;
-
-	private final ConfigurableListableBeanFactory beans;
-
-	private final Environment environment;
-
-	SchedulingCheck(AnnotatedMethodScanner scanner, ConfigurableListableBeanFactory beans, Environment environment) {
-		this.scanner = scanner;
-		this.beans = beans;
-		this.environment = environment;
+	private SchedulingCheck() {
 	}
 
-	@Override
-	public void afterSingletonsInstantiated() {
+	static void check(List<LeasedMethod> leased, ConfigurableListableBeanFactory beans, Environment environment) {
 		// Tests often leave scheduling out, and call the methods themselves
-		if (LockUsage.isReplacedByTest(this.beans) || this.environment.containsProperty(IN_TEST)
-				|| BeanNames.hasLocal(this.beans, ScheduledAnnotationBeanPostProcessor.class)) {
+		if (LockUsage.isReplacedByTest(beans) || environment.containsProperty(IN_TEST)
+				|| BeanNames.hasLocal(beans, ScheduledAnnotationBeanPostProcessor.class)) {
 			return;
 		}
-		List<LeasedMethod> methods = this.scanner.methods().stream().filter(this::hasSchedule).toList();
+		List<LeasedMethod> methods = leased.stream().filter((method) -> hasSchedule(method, beans)).toList();
 		if (!methods.isEmpty()) {
 			logger.warn("Scheduling is not enabled, so Spring never calls these @Scheduled methods: {}. "
 					+ "Add @EnableScheduling to a configuration class in the context of these beans. If this instance "
@@ -55,8 +43,8 @@ final class SchedulingCheck implements SmartInitializingSingleton {
 		}
 	}
 
-	private boolean hasSchedule(LeasedMethod method) {
-		JobDefinition job = JobConfiguration.schedules(this.beans)
+	private static boolean hasSchedule(LeasedMethod method, ConfigurableListableBeanFactory beans) {
+		JobDefinition job = JobConfiguration.schedules(beans)
 			.read(method.type(), method.method(), OnMissed.SKIP, (reported) -> {
 			});
 		return (job != null) ? job.isEnabled() : !TaskOwners.annotations(method.method()).isEmpty();

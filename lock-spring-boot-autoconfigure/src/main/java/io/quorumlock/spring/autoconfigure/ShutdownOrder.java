@@ -1,6 +1,9 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
@@ -8,7 +11,6 @@ import java.util.stream.Stream;
 import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
@@ -17,24 +19,34 @@ import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProc
  * manager, so that their work can end while locks still function. Spring does not know
  * this dependency, because annotated beans do not inject the lock manager.
  */
-record ShutdownOrder(ConfigurableListableBeanFactory beanFactory) implements SmartInitializingSingleton {
+final class ShutdownOrder {
 
-	@Override
-	public void afterSingletonsInstantiated() {
-		names(Executor.class).forEach(this::endBeforeLocks);
-		// In Spring Framework 6, runs of reactive scheduled methods are cancelled only
-		// when this post-processor is destroyed.
-		names(ScheduledAnnotationBeanPostProcessor.class).forEach(this::endBeforeLocks);
+	private final ConfigurableListableBeanFactory beanFactory;
+
+	ShutdownOrder(ConfigurableListableBeanFactory beanFactory) {
+		this.beanFactory = beanFactory;
 	}
 
 	/**
-	 * Makes Spring destroy a bean before all lock managers and elections that do not
-	 * depend on it.
+	 * Makes Spring destroy the jobs, the annotated beans and the executors before all
+	 * lock managers and elections that do not depend on them.
 	 */
-	void endBeforeLocks(String bean) {
-		Stream.concat(names(LockManager.class), names(LeaderElection.class))
-			.filter((locks) -> !isNeeded(bean, locks, new HashSet<>()))
-			.forEach((locks) -> this.beanFactory.registerDependentBean(locks, bean));
+	void register(Collection<String> annotated) {
+		List<String> workers = new ArrayList<>(List.of("lockScheduledRuns"));
+		workers.addAll(annotated);
+		workers.addAll(names(Executor.class));
+		// In Spring Framework 6, runs of reactive scheduled methods are cancelled only
+		// when this post-processor is destroyed.
+		workers.addAll(names(ScheduledAnnotationBeanPostProcessor.class));
+		List<String> providers = new ArrayList<>(names(LockManager.class));
+		providers.addAll(names(LeaderElection.class));
+		for (String worker : workers) {
+			for (String provider : providers) {
+				if (!isNeeded(worker, provider, new HashSet<>())) {
+					this.beanFactory.registerDependentBean(provider, worker);
+				}
+			}
+		}
 	}
 
 	private boolean isNeeded(String bean, String by, Set<String> seen) {
@@ -42,8 +54,8 @@ record ShutdownOrder(ConfigurableListableBeanFactory beanFactory) implements Sma
 			.anyMatch((dependency) -> isNeeded(bean, dependency, seen)));
 	}
 
-	private Stream<String> names(Class<?> type) {
-		return Stream.of(this.beanFactory.getBeanNamesForType(type, true, false));
+	private List<String> names(Class<?> type) {
+		return List.of(this.beanFactory.getBeanNamesForType(type, true, false));
 	}
 
 }

@@ -1,20 +1,30 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.ArrayList;
+import java.util.List;
+
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.boot.OptionalLibrary;
 import io.quorumlock.spring.reads.EarlierReads;
-import io.quorumlock.spring.transaction.LeaseTransactionListener;
-import io.quorumlock.spring.transaction.MissingFence;
+import io.quorumlock.spring.reads.MyBatisCache;
+import io.quorumlock.spring.reads.SessionCache;
+import io.quorumlock.spring.reads.jpa.PersistenceContexts;
+import io.quorumlock.spring.reads.jpa.RefreshRuntimeHints;
 import io.quorumlock.spring.transaction.NonJdbcFence;
 import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionFence;
-import io.quorumlock.spring.transaction.TransactionalActions;
+import io.quorumlock.spring.transaction.TransactionListeners;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.ImportRuntimeHints;
+import org.springframework.core.env.Environment;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /**
  * Makes locks work together with transactions, if the application has Spring's
@@ -22,42 +32,48 @@ import org.springframework.transaction.TransactionExecutionListener;
  */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnClass(TransactionExecutionListener.class)
-@Import(EarlierReadsConfiguration.class)
+@ImportRuntimeHints(RefreshRuntimeHints.class)
 class TransactionConfiguration {
 
 	@Bean
+	static TransactionRegistrar lockTransactionRegistrar(ConfigurableListableBeanFactory beans,
+			Environment environment) {
+		return new TransactionRegistrar(beans, refreshesEntities(beans, environment));
+	}
+
+	// Spring Boot adds this bean to its transaction manager, even if that is created too
+	// early for post-processors
+	@Bean
+	TransactionListeners lockTransactionListeners(ObjectProvider<TransactionFence> fence,
+			ConfigurableListableBeanFactory beans, Environment environment) {
+		// Observe mode leaves earlier reads alone, because it must not change what the
+		// application does
+		return new TransactionListeners(fence::getIfAvailable,
+				AnnotatedMethodConfiguration.isObserving(environment) ? null : earlierReads(beans, environment));
+	}
+
+	@Bean
 	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence,
-			ObjectProvider<NonJdbcFence> furtherFence, MissingFence missingFence, ObjectProvider<EarlierReads> reads) {
+			ObjectProvider<NonJdbcFence> furtherFence, TransactionListeners lockTransactionListeners) {
 		return new SpringTransaction(properties.transaction(), fence::getIfAvailable, furtherFence::getIfAvailable,
-				missingFence, reads.getIfAvailable());
+				lockTransactionListeners.missingFence(), lockTransactionListeners.reads());
 	}
 
-	@Bean
-	MissingFence lockMissingFence() {
-		return new MissingFence();
+	private static EarlierReads earlierReads(ConfigurableListableBeanFactory beans, Environment environment) {
+		List<SessionCache> caches = new ArrayList<>();
+		if (refreshesEntities(beans, environment)) {
+			caches.add(new PersistenceContexts());
+		}
+		if (OptionalLibrary.MYBATIS.isPresent(beans.getBeanClassLoader())) {
+			caches.add(new MyBatisCache());
+		}
+		return new EarlierReads(caches, beans.getBeanProvider(TransactionAttributeSource.class).getIfUnique());
 	}
 
-	@Bean
-	TransactionalActions lockTransactionalActions(SpringTransaction transaction, LockProperties properties,
-			ObjectProvider<EarlierReads> reads) {
-		return new TransactionalActions(transaction, properties.transaction(), reads.getIfAvailable());
-	}
-
-	@Bean
-	static ActionContextRegistrar lockActionContextRegistrar(ObjectProvider<TransactionalActions> actions) {
-		return new ActionContextRegistrar(actions);
-	}
-
-	@Bean
-	static LeaseTransactionListenerRegistrar lockLeaseTransactionListenerRegistrar(
-			ObjectProvider<LeaseTransactionListener> listener, ObjectProvider<MissingFence> missingFence,
-			ObjectProvider<EarlierReads> reads) {
-		return new LeaseTransactionListenerRegistrar(listener, missingFence, reads);
-	}
-
-	@Bean
-	LeaseTransactionListener lockLeaseTransactionListener(ObjectProvider<TransactionFence> fence) {
-		return new LeaseTransactionListener(fence::getIfAvailable);
+	private static boolean refreshesEntities(ConfigurableListableBeanFactory beans, Environment environment) {
+		return OptionalLibrary.JPA.isPresent(beans.getBeanClassLoader())
+				&& !AnnotatedMethodConfiguration.isObserving(environment) && !Boolean.FALSE
+					.equals(Binder.get(environment).bind("lock.refresh-entities", Boolean.class).orElse(null));
 	}
 
 }

@@ -22,15 +22,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
-import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.IterableConfigurationPropertySource;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
@@ -41,7 +38,7 @@ import org.springframework.util.ClassUtils;
  * if it is inside one of this library's groups, such as {@code lock.leader}, or if its
  * name is close to that of a known property.
  */
-class UnknownProperties implements BeanFactoryPostProcessor {
+final class UnknownProperties {
 
 	private static final Logger logger = LoggerFactory.getLogger(UnknownProperties.class);
 
@@ -62,11 +59,11 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 	 */
 	private static final Pattern OF_KUBERNETES = Pattern.compile("\\.(port|service\\.host)\\b");
 
-	@Override
-	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
-		ConfigurableEnvironment environment = beanFactory.getBean(ConfigurableApplicationContext.ENVIRONMENT_BEAN_NAME,
-				ConfigurableEnvironment.class);
-		Map<String, Type> root = root(beanFactory.getBeanClassLoader());
+	private UnknownProperties() {
+	}
+
+	static void check(ConfigurableEnvironment environment, @Nullable ClassLoader loader) {
+		Map<String, Type> root = root(loader);
 		Set<String> advice = new TreeSet<>();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
 			if (source instanceof IterableConfigurationPropertySource names) {
@@ -81,8 +78,8 @@ class UnknownProperties implements BeanFactoryPostProcessor {
 				});
 			}
 		}
-		if (environment.containsProperty("lock.shedlock.also") && !ClassUtils
-			.isPresent("io.quorumlock.shedlock.QuorumLockProvider", beanFactory.getBeanClassLoader())) {
+		if (environment.containsProperty("lock.shedlock.also")
+				&& !ClassUtils.isPresent("io.quorumlock.shedlock.QuorumLockProvider", loader)) {
 			advice.add("'lock.shedlock.also' needs the module lock-shedlock.");
 		}
 		if (!advice.isEmpty()) {

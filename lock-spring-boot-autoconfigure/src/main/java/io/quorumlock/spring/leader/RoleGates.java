@@ -1,10 +1,13 @@
 package io.quorumlock.spring.leader;
 
+import io.quorumlock.spring.waits.LongWaits;
+
 import org.springframework.context.SmartLifecycle;
 
 /**
  * Refuses new work of the leader as soon as the application begins to shut down, so that
- * the work in progress can end while the web server drains.
+ * the work in progress can end while the web server drains. Until then, it has the long
+ * waits of the roles reported.
  */
 public final class RoleGates implements SmartLifecycle {
 
@@ -13,26 +16,31 @@ public final class RoleGates implements SmartLifecycle {
 
 	private final RoleCampaigns campaigns;
 
-	private volatile boolean running;
+	private final LongWaits waits;
 
-	public RoleGates(RoleCampaigns campaigns) {
+	public RoleGates(RoleCampaigns campaigns, LongWaits waits) {
 		this.campaigns = campaigns;
+		this.waits = waits;
+	}
+
+	public LongWaits waits() {
+		return this.waits;
 	}
 
 	@Override
 	public void start() {
-		this.running = true;
+		this.waits.start();
 	}
 
 	@Override
 	public void stop() {
-		this.running = false;
+		this.waits.stop();
 		this.campaigns.quiesce();
 	}
 
 	@Override
 	public boolean isRunning() {
-		return this.running;
+		return this.waits.isRunning();
 	}
 
 	@Override

@@ -4,7 +4,6 @@ import java.lang.reflect.Method;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,19 +30,28 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 
 	private final EarlyBeans earlyBeans;
 
-	/** Receives the name of each bean that has an annotated method. */
-	private final Consumer<String> found;
+	private final Set<String> beans = new LinkedHashSet<>();
 
 	private final Set<LeasedMethod> annotated = new LinkedHashSet<>();
 
 	private boolean scanned;
 
 	public AnnotatedMethodScanner(ConfigurableListableBeanFactory beanFactory, List<MethodInspection<?>> inspections,
-			EarlyBeans earlyBeans, Consumer<String> found) {
+			EarlyBeans earlyBeans) {
 		this.beanFactory = beanFactory;
 		this.inspections = List.copyOf(inspections);
 		this.earlyBeans = earlyBeans;
-		this.found = found;
+	}
+
+	/** Returns the inspection of a type, which knows what the annotations have said. */
+	public <T extends MethodInspection<?>> T inspection(Class<T> type) {
+		return this.inspections.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
+	}
+
+	/** Returns the names of the beans that have the {@link #methods()}. */
+	public Set<String> beans() {
+		scan();
+		return this.beans;
 	}
 
 	@Override
@@ -115,7 +123,7 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 			try {
 				for (Method method : AnnotatedMethods.of(type, inspection.annotationType())) {
 					inspect(inspection, bean, type, method, mistakes);
-					this.found.accept(bean);
+					this.beans.add(bean);
 					this.annotated.add(new LeasedMethod(inspection.annotationType(), type, method));
 				}
 			}

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.SmartLifecycle;
 
 /**
@@ -21,9 +20,6 @@ import org.springframework.context.SmartLifecycle;
  * store. Thread-safe.
  */
 public final class LongWaits implements SmartLifecycle {
-
-	/** The name of the bean for the waits of roles. */
-	public static final String OF_ROLES = "lockRoleWaits";
 
 	private static final Logger logger = LoggerFactory.getLogger(LongWaits.class);
 
@@ -55,14 +51,6 @@ public final class LongWaits implements SmartLifecycle {
 	public LongWaits(TimeSource time, Function<StartupBlocker, List<ApplicationWait>> source) {
 		this.time = time;
 		this.source = source;
-	}
-
-	/**
-	 * Describes the long waits that still last, if a context has the bean with the given
-	 * name.
-	 */
-	public static List<String> describe(BeanFactory beans, String name) {
-		return beans.containsBean(name) ? beans.getBean(name, LongWaits.class).describe() : List.of();
 	}
 
 	/** Describes the long waits that still last. */

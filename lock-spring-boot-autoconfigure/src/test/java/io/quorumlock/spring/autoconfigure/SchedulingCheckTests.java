@@ -47,7 +47,7 @@ class SchedulingCheckTests {
 	@Test
 	void springBootTestMayLeaveSchedulingOut() {
 		TestContext test = new TestContextManager(WithoutScheduling.class).getTestContext();
-		SchedulingCheck check = test.getApplicationContext().getBean(SchedulingCheck.class);
+		StartupChecks check = test.getApplicationContext().getBean(StartupChecks.class);
 		// The start resets the logging system, so the check is repeated afterwards
 		try (Warnings warnings = new Warnings(SchedulingCheck.class)) {
 			check.afterSingletonsInstantiated();

@@ -11,6 +11,8 @@ import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.spring.fake.FakeLeaderElection;
+import io.quorumlock.spring.time.SystemTimeSource;
+import io.quorumlock.spring.waits.LongWaits;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -37,7 +39,8 @@ class RoleCampaignsTests {
 	private final RoleCampaigns campaigns = new RoleCampaigns(this.election, () -> Set.of("reports"),
 			new RoleCheck((role) -> RoleSettings.defaults(), Set.of(), Duration.ofSeconds(30)));
 
-	private final RoleGates gates = new RoleGates(this.campaigns);
+	private final RoleGates gates = new RoleGates(this.campaigns,
+			new LongWaits(new SystemTimeSource(false), (startup) -> List.of()));
 
 	@Test
 	void campaignsWhenTheApplicationAcceptsTrafficAndNotBefore() {

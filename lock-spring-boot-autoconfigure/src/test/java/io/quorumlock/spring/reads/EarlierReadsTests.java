@@ -11,7 +11,7 @@ import io.quorumlock.spring.reads.Shop.Product;
 import io.quorumlock.spring.reads.Shop.Review;
 import io.quorumlock.spring.reads.Shop.Shelf;
 import io.quorumlock.spring.reads.Shop.Supplier;
-import io.quorumlock.spring.transaction.RefreshListener;
+import io.quorumlock.spring.transaction.TransactionListeners;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.LockModeType;
 import org.hibernate.Hibernate;
@@ -399,7 +399,7 @@ class EarlierReadsTests extends OpenView {
 		change("update product set sold = 5");
 		this.service.locked(() -> assertThat(product().sold).isEqualTo(5));
 		JpaTransactionManager manager = this.application.getBean(JpaTransactionManager.class);
-		manager.setTransactionExecutionListeners(List.of(this.application.getBean(RefreshListener.class)));
+		manager.setTransactionExecutionListeners(List.of(this.application.getBean(TransactionListeners.class)));
 		this.service.locked(this::nothing);
 		assertThat(statementsOf(() -> this.service.locked(this::nothing))).hasSize(1);
 	}

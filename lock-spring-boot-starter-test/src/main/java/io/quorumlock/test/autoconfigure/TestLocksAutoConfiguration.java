@@ -2,7 +2,6 @@ package io.quorumlock.test.autoconfigure;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
@@ -35,10 +34,11 @@ public final class TestLocksAutoConfiguration {
 	// valid
 	@Bean
 	TestLocks testLocks(LockProperties properties, Environment environment, ApplicationEventPublisher publisher,
-			LockPolicy policy) {
+			LockSettings lockSettings) {
 		int nodes = Math.max(1, StoreTypes.load(ClassUtils.getDefaultClassLoader()).votes(properties.nodes()));
 		LockSettings settings = new LockSettings(properties, environment);
-		return new TestLocks(settings.quorum(nodes), nodes, settings::role, publisher::publishEvent, policy);
+		return new TestLocks(settings.quorum(nodes), nodes, settings::role, publisher::publishEvent,
+				lockSettings.policy());
 	}
 
 	// TestLocks closes the lock manager, without waiting for locks to be released

@@ -3,6 +3,7 @@ package com.example.bank;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -13,6 +14,7 @@ import java.util.concurrent.Phaser;
 import com.example.bank.Teller.Way;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.reads.EarlierReads;
+import io.quorumlock.spring.transaction.TransactionListeners;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Project;
@@ -175,7 +177,8 @@ class CanILoseAnUpdateTests {
 		for (ConfigurableApplicationContext instance : this.instances) {
 			// Each way has to earn its own warning, as if the application had just
 			// started
-			((WarnOnce) ReflectionTestUtils.getField(instance.getBean(EarlierReads.class), "warnOnce")).reset();
+			EarlierReads reads = Objects.requireNonNull(instance.getBean(TransactionListeners.class).reads());
+			((WarnOnce) ReflectionTestUtils.getField(reads, "warnOnce")).reset();
 			instance.getBean(Teller.class).meanwhile = bothHaveRead::arriveAndAwaitAdvance;
 			deposits.add(Executors.callable(() -> deposit(instance, way)));
 		}

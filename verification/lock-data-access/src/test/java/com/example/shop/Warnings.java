@@ -2,6 +2,7 @@ package com.example.shop;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -9,6 +10,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.reads.EarlierReads;
+import io.quorumlock.spring.transaction.TransactionListeners;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
@@ -30,7 +32,8 @@ final class Warnings extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 	private final List<String> messages = new ArrayList<>();
 
 	Warnings(ApplicationContext application) {
-		((WarnOnce) ReflectionTestUtils.getField(application.getBean(EarlierReads.class), "warnOnce")).reset();
+		EarlierReads reads = Objects.requireNonNull(application.getBean(TransactionListeners.class).reads());
+		((WarnOnce) ReflectionTestUtils.getField(reads, "warnOnce")).reset();
 		start();
 		this.library.addAppender(this);
 		this.library.setAdditive(false);

@@ -2,9 +2,11 @@ package io.quorumlock.spring.autoconfigure.actuate;
 
 import java.util.Set;
 
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.config.MeterFilter;
+import io.micrometer.core.instrument.config.MeterFilterReply;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -40,16 +42,24 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBean(MeterRegistry.class)
 public final class LockMetricsAutoConfiguration {
 
-	// Suppresses the meters of the observations. The lock manager's own meters measure
-	// the same, and also cover calls without annotations.
-	@Bean
+	// Describes the meters, and suppresses those of the observations. The lock manager's
+	// own meters measure the same, and also cover calls without annotations.
+	@Bean({ "lockObservationMeterFilter", "lockDescriptionMeterFilter" })
 	static MeterFilter lockObservationMeterFilter() {
-		return MeterFilter.denyNameStartsWith(LockObservation.NAME);
-	}
+		MeterFilter descriptions = LockMeters.descriptions();
+		return new MeterFilter() {
 
-	@Bean
-	static MeterFilter lockDescriptionMeterFilter() {
-		return LockMeters.descriptions();
+			@Override
+			public Meter.Id map(Meter.Id id) {
+				return descriptions.map(id);
+			}
+
+			@Override
+			public MeterFilterReply accept(Meter.Id id) {
+				return id.getName().startsWith(LockObservation.NAME) ? MeterFilterReply.DENY : MeterFilterReply.NEUTRAL;
+			}
+
+		};
 	}
 
 	@Bean

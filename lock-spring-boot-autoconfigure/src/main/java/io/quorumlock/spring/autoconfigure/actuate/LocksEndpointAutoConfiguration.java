@@ -7,7 +7,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.lock.advice.LockInspection;
-import io.quorumlock.spring.method.DeclaredNames;
+import io.quorumlock.spring.method.AnnotatedMethodScanner;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
@@ -40,14 +40,13 @@ public final class LocksEndpointAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	LocksEndpoint locksEndpoint(QuorumLockManager lockManager, LockProperties properties, LockSettings settings,
-			ObjectProvider<DeclaredNames> names, LockInspection inspection,
-			ObjectProvider<EndpointAccessResolver> access) {
+			AnnotatedMethodScanner scanner, ObjectProvider<EndpointAccessResolver> access) {
 		EndpointAccessResolver resolver = access.getIfAvailable();
 		if (resolver != null && resolver.accessFor(ID, Access.READ_ONLY) == Access.UNRESTRICTED) {
 			lockManager.engine().monitor().acceptForcedReleases();
 		}
-		ConfiguredTimes times = new ConfiguredTimes((name) -> settings.times(names.getObject().keyOf(name)),
-				properties);
+		ConfiguredTimes times = new ConfiguredTimes((name) -> settings.times(settings.names().keyOf(name)), properties);
+		LockInspection inspection = scanner.inspection(LockInspection.class);
 		return new LocksEndpoint(lockManager.engine(), () -> times.of(inspection.times()));
 	}
 

@@ -1,5 +1,7 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import java.util.Objects;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -25,6 +27,15 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
 public record JdbcLockProperties(@DefaultValue("always") InitializeSchema initializeSchema,
 		@DefaultValue("lock_") String tablePrefix, @Nullable String url, @Nullable String username,
 		@Nullable String password) {
+
+	/**
+	 * Spring asks for the hash code of each bean at startup, and the generated method
+	 * would make the JVM create classes for all components.
+	 */
+	@Override
+	public int hashCode() {
+		return Objects.hashCode(this.tablePrefix);
+	}
 
 	/** Leaves out the URL and the credentials, which may contain secrets. */
 	@Override

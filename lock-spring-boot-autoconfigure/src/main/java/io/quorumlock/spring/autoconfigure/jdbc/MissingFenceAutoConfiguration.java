@@ -7,7 +7,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.LeasedMethod;
-import io.quorumlock.spring.transaction.MissingFence;
+import io.quorumlock.spring.transaction.TransactionListeners;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
@@ -58,7 +58,7 @@ public final class MissingFenceAutoConfiguration {
 			}
 			else if (hasTransactions && (hasDataSource || BeanNames.has(beans, MONGODB))
 					&& !beans.containsBean("lockTransactionFence")) {
-				beans.getBeanProvider(MissingFence.class).ifUnique(MissingFence::enable);
+				beans.getBeanProvider(TransactionListeners.class).ifUnique((found) -> found.missingFence().enable());
 			}
 		}
 		else if (wanted && !hasDataSource && !BeanNames.has(beans, MONGODB)) {

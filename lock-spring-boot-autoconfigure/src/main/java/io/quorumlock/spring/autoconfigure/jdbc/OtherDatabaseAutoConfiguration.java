@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import javax.sql.DataSource;
@@ -7,6 +8,7 @@ import javax.sql.DataSource;
 import io.quorumlock.jdbc.node.JdbcLeaseNode;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.store.OtherStore;
+import io.quorumlock.spring.boot.OptionalLibrary;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -32,20 +34,29 @@ import org.springframework.util.ClassUtils;
 public final class OtherDatabaseAutoConfiguration {
 
 	@Bean
-	@ConditionalOnClass(name = { OnLockDataSource.BUILDER, OnLockDataSource.SPRING_JDBC })
 	OtherStore.Finder lockOtherDatabases(ConfigurableListableBeanFactory beans, ObjectProvider<DatabaseNode> node,
 			JdbcLockProperties properties) {
 		return () -> {
 			DatabaseNode database = node.getIfAvailable();
-			DataSource voting = (database instanceof ApplicationDatabase own) ? own.dataSource() : null;
-			return OtherStore.beans(beans, DataSource.class)
-				.entrySet()
-				.stream()
-				.filter((bean) -> !bean.getValue().equals(voting))
-				.<OtherStore>map((bean) -> new OtherDatabase(bean.getKey(), bean.getValue(),
-						DatabaseSettings.prefix(properties), database != null))
-				.toList();
+			List<OtherStore> found = new ArrayList<>();
+			if (OptionalLibrary.SPRING_JDBC.isPresent(beans.getBeanClassLoader())) {
+				found.addAll(ofDataSources(beans, database, properties));
+			}
+			found.addAll(byUrl(beans, database, properties));
+			return found;
 		};
+	}
+
+	private static List<OtherStore> ofDataSources(ConfigurableListableBeanFactory beans,
+			@Nullable DatabaseNode database, JdbcLockProperties properties) {
+		DataSource voting = (database instanceof ApplicationDatabase own) ? own.dataSource() : null;
+		return OtherStore.beans(beans, DataSource.class)
+			.entrySet()
+			.stream()
+			.filter((bean) -> !bean.getValue().equals(voting))
+			.<OtherStore>map((bean) -> new OtherDatabase(bean.getKey(), bean.getValue(),
+					DatabaseSettings.prefix(properties), database != null))
+			.toList();
 	}
 
 	/**
@@ -53,20 +64,16 @@ public final class OtherDatabaseAutoConfiguration {
 	 * {@code lock.jdbc.url}, or the R2DBC database. A database that cannot be reached
 	 * through JDBC is skipped, because it cannot have kept locks either.
 	 */
-	@Bean
-	OtherStore.Finder lockOtherDatabasesByUrl(ConfigurableListableBeanFactory beans, ObjectProvider<DatabaseNode> node,
+	private static List<OtherStore> byUrl(ConfigurableListableBeanFactory beans, @Nullable DatabaseNode database,
 			JdbcLockProperties properties) {
-		return () -> {
-			DatabaseNode database = node.getIfAvailable();
-			JdbcUrl configured = JdbcUrl.of(properties);
-			if (database instanceof UrlDatabase && configured == null) {
-				return List.of();
-			}
-			JdbcUrl other = (configured != null && database == null) ? configured : r2dbc(beans);
-			DataSource dataSource = (other != null) ? DriverDataSource.find(other, beans.getBeanClassLoader()) : null;
-			return (dataSource != null) ? List.of(new OtherDatabase(String.valueOf(other), dataSource,
-					DatabaseSettings.prefix(properties), database != null)) : List.of();
-		};
+		JdbcUrl configured = JdbcUrl.of(properties);
+		if (database instanceof UrlDatabase && configured == null) {
+			return List.of();
+		}
+		JdbcUrl other = (configured != null && database == null) ? configured : r2dbc(beans);
+		DataSource dataSource = (other != null) ? DriverDataSource.find(other, beans.getBeanClassLoader()) : null;
+		return (dataSource != null) ? List.of(new OtherDatabase(String.valueOf(other), dataSource,
+				DatabaseSettings.prefix(properties), database != null)) : List.of();
 	}
 
 	private static @Nullable JdbcUrl r2dbc(ConfigurableListableBeanFactory beans) {

@@ -59,18 +59,13 @@ public final class TransactionFenceAutoConfiguration {
 			+ "token in your own statements";
 
 	@Bean
-	Fence lockFence(JdbcLockProperties properties) {
-		return new Fence(properties.tablePrefix());
-	}
-
-	@Bean
-	TransactionFence lockTransactionFence(Fence fence, LockProperties properties, ConfigurableListableBeanFactory beans,
-			ObjectProvider<DatabaseNode> store, ObjectProvider<QuorumLockManager> manager,
-			ObjectProvider<TimeSource> time) {
+	TransactionFence lockTransactionFence(JdbcLockProperties jdbc, LockProperties properties,
+			ConfigurableListableBeanFactory beans, ObjectProvider<DatabaseNode> store,
+			ObjectProvider<QuorumLockManager> manager, ObjectProvider<TimeSource> time) {
 		SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("lock-fence-");
 		DataSource only = (properties.fenceTransactions() != null) ? null
 				: ofTransactions(new DataSourceBeans(beans).ofLocks());
-		return new TransactionFence(fence, only, new StoreDatabase(store),
+		return new TransactionFence(new Fence(jdbc.tablePrefix()), only, new StoreDatabase(store),
 				(lock) -> manager.getObject().engine().settings().fullNames(lock), SystemTimeSource.unlessDefined(time),
 				(task) -> manager.getObject()
 					.engine()
@@ -80,8 +75,9 @@ public final class TransactionFenceAutoConfiguration {
 	}
 
 	@Bean
-	FenceCleanupLifecycle lockFenceCleanup(TransactionFence fence, ObjectProvider<QuorumLockManager> manager) {
-		return new FenceCleanupLifecycle(fence.cleanup(), manager);
+	FenceCleanupLifecycle lockFenceCleanup(TransactionFence lockTransactionFence,
+			ObjectProvider<QuorumLockManager> manager) {
+		return new FenceCleanupLifecycle(lockTransactionFence.cleanup(), manager);
 	}
 
 	/**

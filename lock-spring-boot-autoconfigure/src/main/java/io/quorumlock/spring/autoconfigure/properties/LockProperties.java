@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.election.term.OnGrantedFailure;
@@ -136,6 +137,15 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * transactions.
 	 */
 	public static final int DEFAULT_ADVISOR_ORDER = Integer.MAX_VALUE - 100;
+
+	/**
+	 * Spring asks for the hash code of each bean at startup, and the generated method
+	 * would make the JVM create classes for all components.
+	 */
+	@Override
+	public int hashCode() {
+		return Objects.hashCode(this.namespace);
+	}
 
 	/** Leaves out the servers, whose URIs may contain passwords. */
 	@Override

@@ -8,33 +8,22 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.context.SmartLifecycle;
 
 /**
  * Stops an application that has {@linkplain NoStore no store} but is known to use locks.
  * The check runs in the first phase of the lifecycle. At that point the injections are
  * known, the lock manager exists even with lazy initialization, and no work has begun.
  */
-public final class NoStoreCheck implements SmartLifecycle {
+public final class NoStoreCheck {
 
-	private final ConfigurableListableBeanFactory beans;
-
-	private final LockProperties properties;
-
-	private volatile boolean running;
-
-	public NoStoreCheck(ConfigurableListableBeanFactory beans, LockProperties properties) {
-		this.beans = beans;
-		this.properties = properties;
+	private NoStoreCheck() {
 	}
 
-	@Override
-	public void start() {
-		RuntimeException failure = failure(this.beans);
-		if (failure != null && needsStore()) {
+	public static void check(ConfigurableListableBeanFactory beans, LockProperties properties) {
+		RuntimeException failure = failure(beans);
+		if (failure != null && needsStore(beans, properties)) {
 			throw failure;
 		}
-		this.running = true;
 	}
 
 	/** A child context uses the nodes of its parent. */
@@ -49,29 +38,14 @@ public final class NoStoreCheck implements SmartLifecycle {
 				: null;
 	}
 
-	private boolean needsStore() {
-		LockProperties.Leader leader = this.properties.leader();
-		if (LockUsage.hasRoles(this.beans) || (leader.enabled() && !leader.roles().isEmpty())) {
+	private static boolean needsStore(ConfigurableListableBeanFactory beans, LockProperties properties) {
+		LockProperties.Leader leader = properties.leader();
+		if (LockUsage.hasRoles(beans) || (leader.enabled() && !leader.roles().isEmpty())) {
 			return true;
 		}
 		// A lock manager of the application's own needs none of the library's stores
-		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.beans, LockManager.class, true,
-				false).length == 1 && LockUsage.isKnown(this.beans);
-	}
-
-	@Override
-	public void stop() {
-		this.running = false;
-	}
-
-	@Override
-	public boolean isRunning() {
-		return this.running;
-	}
-
-	@Override
-	public int getPhase() {
-		return Integer.MIN_VALUE;
+		return BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, LockManager.class, true, false).length == 1
+				&& LockUsage.isKnown(beans);
 	}
 
 }

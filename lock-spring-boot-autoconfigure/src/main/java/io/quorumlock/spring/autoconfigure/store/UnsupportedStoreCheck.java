@@ -6,7 +6,6 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.StartupCheck;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
@@ -15,33 +14,26 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * with the warning that the node has logged. The check runs after all singletons have
  * been created, because only then is it known whether any bean needs locks.
  */
-public final class UnsupportedStoreCheck implements SmartInitializingSingleton {
+public final class UnsupportedStoreCheck {
 
-	private final ConfigurableListableBeanFactory beans;
-
-	private final LockProperties properties;
-
-	public UnsupportedStoreCheck(ConfigurableListableBeanFactory beans, LockProperties properties) {
-		this.beans = beans;
-		this.properties = properties;
+	private UnsupportedStoreCheck() {
 	}
 
-	@Override
-	public void afterSingletonsInstantiated() {
-		if (this.properties.startupCheck() == StartupCheck.NONE) {
+	public static void check(ConfigurableListableBeanFactory beans, LockProperties properties) {
+		if (properties.startupCheck() == StartupCheck.NONE || !beans.containsLocalBean("lockDatabaseNode")) {
 			return;
 		}
-		for (String name : this.beans.getBeanNamesForType(ConnectedNodes.class, false, false)) {
+		for (String name : beans.getBeanNamesForType(ConnectedNodes.class, false, false)) {
 			// The bean is lazy, so that nothing connects unless a lock manager needs it
-			if (this.beans.getSingleton(name) instanceof ConnectedNodes nodes) {
-				check(nodes);
+			if (beans.getSingleton(name) instanceof ConnectedNodes nodes) {
+				check(nodes, beans, properties);
 			}
 		}
 	}
 
-	private void check(ConnectedNodes nodes) {
+	private static void check(ConnectedNodes nodes, ConfigurableListableBeanFactory beans, LockProperties properties) {
 		Map<String, NodeProblem> unsupported = nodes.unsupported();
-		if (!unsupported.isEmpty() && LockUsage.of(this.beans, this.properties.mode()) == LockUsage.CERTAIN) {
+		if (!unsupported.isEmpty() && LockUsage.of(beans, properties.mode()) == LockUsage.CERTAIN) {
 			throw new UnusableNodesException(nodes.nodes().size(), nodes.settings().quorum(), unsupported,
 					nodes.types());
 		}

@@ -17,7 +17,13 @@ import io.quorumlock.spring.metrics.LockMeters;
  * Records the meters of locks and of the store that {@link LockMeters} describes, from
  * the events of the lock engine.
  */
-public record LockMetrics(LockEngine engine) implements MeterBinder {
+public final class LockMetrics implements MeterBinder {
+
+	private final LockEngine engine;
+
+	public LockMetrics(LockEngine engine) {
+		this.engine = engine;
+	}
 
 	@Override
 	public void bindTo(MeterRegistry registry) {

@@ -117,7 +117,7 @@ class StoreWithoutDefaultDataSourceTests {
 				assertThat(store(context)).contains(":" + redis.port());
 				addOtherInstance("moved");
 				Member self = context.getBean(LockSettings.class).member(context.getBean(LeaseNodes.class).settings());
-				OtherStore other = context.getBean("lockOtherDatabasesByUrl", OtherStore.Finder.class).stores().get(0);
+				OtherStore other = context.getBean("lockOtherDatabases", OtherStore.Finder.class).stores().get(0);
 				assertThat(other.readPeers(self, null).others()).extracting(PeerNodeSet::instance)
 					.containsExactly("shop-7");
 			}));

@@ -8,8 +8,8 @@ import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.LeadershipGranted;
+import io.quorumlock.spring.leader.RoleGates;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.waits.LongWaits;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -27,6 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LongWaitTests extends AbstractScenarioTests {
 
+	private static final String OF_ROLES = "lockRoleGates";
+
 	private static final String OF_JOBS = JobCoordinator.BEAN_NAME;
 
 	@Test
@@ -36,10 +38,10 @@ class LongWaitTests extends AbstractScenarioTests {
 		this.deployment.runFor(seconds(20));
 		assertThat(warnings(instance)).isEmpty();
 		this.deployment.runFor(minutes(2));
-		assertReported(instance, LongWaits.OF_ROLES, "' waits for the application to become ready");
+		assertReported(instance, OF_ROLES, "' waits for the application to become ready");
 		assertReported(instance, OF_JOBS, "The catch-up of missed runs waits for the application");
 		instance.run(() -> AvailabilityChangeEvent.publish(instance.context(), ReadinessState.ACCEPTING_TRAFFIC));
-		assertThat(shown(instance, LongWaits.OF_ROLES)).isEmpty();
+		assertThat(shown(instance, OF_ROLES)).isEmpty();
 	}
 
 	@Test
@@ -47,7 +49,7 @@ class LongWaitTests extends AbstractScenarioTests {
 		this.deployment.takes("warm-up", minutes(5));
 		Instance instance = this.deployment.start(SlowListener.class);
 		this.deployment.runFor(minutes(1));
-		assertReported(instance, LongWaits.OF_ROLES, "waits for a listener of its events");
+		assertReported(instance, OF_ROLES, "waits for a listener of its events");
 	}
 
 	@Test
@@ -59,7 +61,7 @@ class LongWaitTests extends AbstractScenarioTests {
 		instance.run(() -> election.roles()
 			.forEach((role) -> election.leadership(role).command(LeadershipCommand.StepDown.now())));
 		this.deployment.runFor(minutes(1));
-		assertReported(instance, LongWaits.OF_ROLES, "waits for the work of its last term");
+		assertReported(instance, OF_ROLES, "waits for the work of its last term");
 	}
 
 	@ParameterizedTest
@@ -140,7 +142,7 @@ class LongWaitTests extends AbstractScenarioTests {
 
 	private static List<String> shown(Instance instance, String bean) {
 		return instance.call(() -> bean.equals(OF_JOBS) ? instance.bean(JobCoordinator.class).describeLongWaits()
-				: LongWaits.describe(instance.context(), bean));
+				: instance.bean(RoleGates.class).waits().describe());
 	}
 
 	private static List<String> warnings(Instance instance) {

@@ -1,0 +1,106 @@
+package io.quorumlock.spring.autoconfigure;
+
+import java.util.List;
+
+import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.store.NoStoreCheck;
+import io.quorumlock.spring.autoconfigure.store.UnsupportedStoreCheck;
+import io.quorumlock.spring.leader.LeaderInspection;
+import io.quorumlock.spring.listener.RoleContainers;
+import io.quorumlock.spring.listener.UnmanagedListenerCheck;
+import io.quorumlock.spring.method.AnnotatedMethodScanner;
+import io.quorumlock.spring.method.LeasedMethod;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.context.event.SmartApplicationListener;
+
+/**
+ * Runs the checks of the application at startup, each at the earliest moment at which it
+ * can know its answer. The methods are in the order in which Spring calls them.
+ */
+final class StartupChecks implements SmartInitializingSingleton, SmartLifecycle, SmartApplicationListener {
+
+	/** The name of this bean, which each context with the library's advice has. */
+	static final String NAME = "lockStartupChecks";
+
+	private final AnnotatedMethodScanner scanner;
+
+	private final LockProperties properties;
+
+	private final ConfigurableApplicationContext context;
+
+	private final ConfigurableListableBeanFactory beans;
+
+	private final ContextHierarchyCheck hierarchy = new ContextHierarchyCheck();
+
+	private volatile boolean running;
+
+	StartupChecks(AnnotatedMethodScanner scanner, LockProperties properties, ConfigurableApplicationContext context) {
+		this.scanner = scanner;
+		this.properties = properties;
+		this.context = context;
+		this.beans = context.getBeanFactory();
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		// This check comes first, because it would take the dependencies that order the
+		// shutdown for injections
+		UnsupportedStoreCheck.check(this.beans, this.properties);
+		new ShutdownOrder(this.beans).register(this.scanner.beans());
+		List<LeasedMethod> methods = this.scanner.methods();
+		new Resilience4jCheck(this.beans).check(methods);
+		SchedulingCheck.check(methods, this.beans, this.context.getEnvironment());
+	}
+
+	@Override
+	public int getPhase() {
+		return Integer.MIN_VALUE;
+	}
+
+	@Override
+	public void start() {
+		NoStoreCheck.check(this.beans, this.properties);
+		this.running = true;
+	}
+
+	@Override
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return ContextRefreshedEvent.class.isAssignableFrom(type) || ApplicationReadyEvent.class.isAssignableFrom(type);
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (event instanceof ApplicationReadyEvent ready && ready.getApplicationContext().equals(this.context)) {
+			new UnmanagedListenerCheck(this.scanner.inspection(LeaderInspection.class),
+					this.beans.getBean("lockLeaderContainers", RoleContainers.class), this.context)
+				.onApplicationEvent(ready);
+		}
+		else if (event instanceof ContextRefreshedEvent refreshed && isNearestTo(refreshed.getApplicationContext())) {
+			this.hierarchy.checkFamilyOf(refreshed.getApplicationContext());
+		}
+	}
+
+	/** All ancestors of a context receive its events, and the nearest handles them. */
+	private boolean isNearestTo(ApplicationContext source) {
+		return source.containsBean(NAME) && source.getBean(NAME) == this;
+	}
+
+	@Override
+	public void stop() {
+		this.running = false;
+	}
+
+	@Override
+	public boolean isRunning() {
+		return this.running;
+	}
+
+}

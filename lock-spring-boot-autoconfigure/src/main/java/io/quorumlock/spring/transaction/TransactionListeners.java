@@ -1,0 +1,110 @@
+package io.quorumlock.spring.transaction;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+
+import io.quorumlock.spring.reads.EarlierReads;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.ConfigurableTransactionManager;
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+
+/**
+ * The library's listeners for transactions. Normally each of them is {@linkplain #addTo
+ * added} to a transaction manager at its own place. This object is itself a listener that
+ * calls them all, for a transaction manager that is created too early for that.
+ */
+public final class TransactionListeners implements TransactionExecutionListener {
+
+	private final LeaseTransactionListener leases;
+
+	private final MissingFence missingFence = new MissingFence();
+
+	private final @Nullable EarlierReads reads;
+
+	private final List<TransactionExecutionListener> unbound;
+
+	/**
+	 * Creates the listeners.
+	 * @param reads deals with the data that was read before a lock, or {@code null} to
+	 * leave that data alone
+	 */
+	public TransactionListeners(Supplier<@Nullable TransactionFence> fence, @Nullable EarlierReads reads) {
+		this.leases = new LeaseTransactionListener(fence);
+		this.reads = reads;
+		this.unbound = around(List.of(), null);
+	}
+
+	public MissingFence missingFence() {
+		return this.missingFence;
+	}
+
+	public @Nullable EarlierReads reads() {
+		return this.reads;
+	}
+
+	/** Adds the listeners to a transaction manager, in place of any that it has got. */
+	public void addTo(ConfigurableTransactionManager manager) {
+		List<TransactionExecutionListener> others = new ArrayList<>(manager.getTransactionExecutionListeners());
+		others.removeIf((each) -> each instanceof TransactionListeners || each instanceof LeaseTransactionListener
+				|| each instanceof MissingFence || each instanceof RefreshListener);
+		manager.setTransactionExecutionListeners(
+				around(others, (manager instanceof AbstractPlatformTransactionManager blocking) ? blocking : null));
+	}
+
+	/**
+	 * Puts the library's listeners around those of the application. The
+	 * {@link LeaseTransactionListener} is placed first, because it may commit before any
+	 * other work in the transaction begins. The {@link RefreshListener} is placed last,
+	 * because the application's own listeners may choose the tenant whose data it reads.
+	 */
+	private List<TransactionExecutionListener> around(List<TransactionExecutionListener> others,
+			@Nullable AbstractPlatformTransactionManager owner) {
+		List<TransactionExecutionListener> all = new ArrayList<>(others);
+		all.add(0, (owner != null) ? this.leases.boundTo(owner) : this.leases);
+		all.add(this.missingFence);
+		if (this.reads != null) {
+			all.add(new RefreshListener(this.reads, owner));
+		}
+		return all;
+	}
+
+	@Override
+	public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
+		for (TransactionExecutionListener listener : this.unbound) {
+			listener.afterBegin(transaction, failure);
+		}
+	}
+
+	@Override
+	public void beforeCommit(TransactionExecution transaction) {
+		for (TransactionExecutionListener listener : this.unbound) {
+			listener.beforeCommit(transaction);
+		}
+	}
+
+	@Override
+	public void afterCommit(TransactionExecution transaction, @Nullable Throwable failure) {
+		for (TransactionExecutionListener listener : this.unbound) {
+			listener.afterCommit(transaction, failure);
+		}
+	}
+
+	@Override
+	public void beforeRollback(TransactionExecution transaction) {
+		for (TransactionExecutionListener listener : this.unbound) {
+			listener.beforeRollback(transaction);
+		}
+	}
+
+	@Override
+	public void afterRollback(TransactionExecution transaction, @Nullable Throwable failure) {
+		for (TransactionExecutionListener listener : this.unbound) {
+			listener.afterRollback(transaction, failure);
+		}
+	}
+
+}
