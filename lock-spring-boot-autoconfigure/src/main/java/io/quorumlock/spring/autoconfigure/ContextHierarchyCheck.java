@@ -1,15 +1,10 @@
 package io.quorumlock.spring.autoconfigure;
 
-import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
-
-import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.boot.BeanNames;
-import io.quorumlock.spring.method.AnnotatedMethodScanner;
-import io.quorumlock.spring.method.AnnotatedMethods;
+import io.quorumlock.spring.method.AnnotatedBeans;
 import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.EarlyBeans;
 import io.quorumlock.spring.method.LeasedMethod;
@@ -63,30 +58,25 @@ final class ContextHierarchyCheck {
 	private void check(ApplicationContext context) {
 		if (context instanceof ConfigurableApplicationContext configurable && configurable.isActive()) {
 			ConfigurableListableBeanFactory beans = configurable.getBeanFactory();
-			for (String bean : beans.getBeanNamesForType(Object.class, true, false)) {
-				for (Class<?> type : AnnotatedMethodScanner.typesOf(beans, bean)) {
-					check(beans, bean, type, DistributedLock.class);
-					check(beans, bean, type, LeaderOnly.class);
-				}
+			AnnotatedBeans annotated = AnnotatedBeans.createdIn(beans, false);
+			for (String bean : annotated.names()) {
+				annotated.methodsOf(bean).forEach((method) -> check(beans, bean, method));
 			}
 		}
 	}
 
-	private void check(ConfigurableListableBeanFactory beans, String bean, Class<?> type,
-			Class<? extends Annotation> annotationType) {
+	private void check(ConfigurableListableBeanFactory beans, String bean, LeasedMethod method) {
 		try {
-			for (Method method : AnnotatedMethods.of(type, annotationType)) {
-				String warning = warning(beans, bean, new LeasedMethod(annotationType, type, method));
-				if (warning != null) {
-					warn(warning);
-				}
-				else {
-					checkTransactions(beans);
-				}
+			String warning = warning(beans, bean, method);
+			if (warning != null) {
+				warn(warning);
+			}
+			else {
+				checkTransactions(beans);
 			}
 		}
 		catch (RuntimeException | LinkageError ex) {
-			logger.debug("Cannot read the methods of {}, so they are not checked", type, ex);
+			logger.debug("Cannot read {}, so it is not checked", method.method(), ex);
 		}
 	}
 

@@ -8,6 +8,7 @@ import io.quorumlock.spring.autoconfigure.store.UnsupportedStoreCheck;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.listener.RoleContainers;
 import io.quorumlock.spring.listener.UnmanagedListenerCheck;
+import io.quorumlock.spring.method.AnnotatedBeans;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.LeasedMethod;
 
@@ -54,8 +55,9 @@ final class StartupChecks implements SmartInitializingSingleton, SmartLifecycle,
 		// This check comes first, because it would take the dependencies that order the
 		// shutdown for injections
 		UnsupportedStoreCheck.check(this.beans, this.properties);
-		new ShutdownOrder(this.beans).register(this.scanner.beans());
-		List<LeasedMethod> methods = this.scanner.methods();
+		AnnotatedBeans annotated = this.scanner.scan();
+		new ShutdownOrder(this.beans).register(annotated.names());
+		List<LeasedMethod> methods = annotated.methods();
 		new Resilience4jCheck(this.beans).check(methods);
 		SchedulingCheck.check(methods, this.beans, this.context.getEnvironment());
 	}

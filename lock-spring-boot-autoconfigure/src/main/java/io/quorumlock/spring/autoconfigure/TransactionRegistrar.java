@@ -68,6 +68,7 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 	public void afterSingletonsInstantiated() {
 		if (this.refreshesEntities && (LockUsage.locksInCode(this.beans)
 				|| this.beans.getBean("lockAnnotatedMethodScanner", AnnotatedMethodScanner.class)
+					.scan()
 					.methods()
 					.stream()
 					.anyMatch(TransactionRegistrar::causesRefresh))) {

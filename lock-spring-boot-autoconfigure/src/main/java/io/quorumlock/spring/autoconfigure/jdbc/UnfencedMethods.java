@@ -37,9 +37,9 @@ final class UnfencedMethods {
 	UnfencedMethods(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
 		this.attributes.setEmbeddedValueResolver(new EmbeddedValueResolver(beans));
-		beans.getBeansOfType(AnnotatedMethodScanner.class)
-			.values()
-			.forEach((scanner) -> scanner.methods().forEach(this::add));
+		for (AnnotatedMethodScanner scanner : beans.getBeansOfType(AnnotatedMethodScanner.class).values()) {
+			scanner.scan().methods().forEach(this::add);
+		}
 	}
 
 	/** Returns the methods that the property would fence. */

@@ -1,6 +1,5 @@
 package io.quorumlock.spring.autoconfigure.store;
 
-import java.lang.annotation.Annotation;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
@@ -17,7 +16,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.listener.LeaderContainers;
 import io.quorumlock.spring.lock.advice.LockMode;
-import io.quorumlock.spring.method.AnnotatedMethods;
+import io.quorumlock.spring.method.AnnotatedBeans;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -49,10 +48,12 @@ public enum LockUsage {
 
 	/** Returns the usage of the bean that needs locks most. */
 	static LockUsage of(ConfigurableListableBeanFactory beans, LockMode mode) {
-		if (anyBean(beans, (name, type) -> isLockApi(type) ? isInjected(beans, name) : hasGuardedMethod(type, mode))) {
+		AnnotatedBeans annotated = AnnotatedBeans.definedIn(beans);
+		if (annotated.has(LeaderOnly.class) || (mode != LockMode.OBSERVE && annotated.has(DistributedLock.class))
+				|| anyBean(beans, (name, type) -> isLockApi(type) && isInjected(beans, name))) {
 			return CERTAIN;
 		}
-		return anyBean(beans, (name, type) -> mentionsLocks(type)) ? POSSIBLE : NONE;
+		return (!annotated.names().isEmpty() || anyBean(beans, (name, type) -> mentionsLocks(type))) ? POSSIBLE : NONE;
 	}
 
 	/**
@@ -62,9 +63,8 @@ public enum LockUsage {
 	 * locks, ShedLock's annotations, and lazy beans that ask for the library's API.
 	 */
 	static boolean isKnown(ConfigurableListableBeanFactory beans) {
-		return beans.containsLocalBean("shedLockScheduledTasks")
-				|| anyBean(beans, (name, type) -> hasGuardedMethod(type, LockMode.ENFORCE)
-						|| (isOfApplication(beans, name) && usesApi(beans, name, type)));
+		return beans.containsLocalBean("shedLockScheduledTasks") || !AnnotatedBeans.definedIn(beans).names().isEmpty()
+				|| anyBean(beans, (name, type) -> isOfApplication(beans, name) && usesApi(beans, name, type));
 	}
 
 	private static boolean usesApi(ConfigurableListableBeanFactory beans, String name, Class<?> type) {
@@ -88,7 +88,7 @@ public enum LockUsage {
 
 	/** Returns whether any bean has a {@link LeaderOnly} method. */
 	public static boolean hasRoles(ConfigurableListableBeanFactory beans) {
-		return anyBean(beans, (name, type) -> hasMethod(type, LeaderOnly.class));
+		return AnnotatedBeans.definedIn(beans).has(LeaderOnly.class);
 	}
 
 	/** Returns whether a bean of the application has been given a lock manager. */
@@ -112,26 +112,15 @@ public enum LockUsage {
 				return type != null && test.test(name, type);
 			}
 			catch (RuntimeException | LinkageError ex) {
-				// If the methods of a class cannot be read, no advice is applied to it.
 				// Spring reports a broken class when it creates the bean.
 				return false;
 			}
 		});
 	}
 
-	private static boolean hasGuardedMethod(Class<?> type, LockMode mode) {
-		return (mode != LockMode.OBSERVE && hasMethod(type, DistributedLock.class))
-				|| hasMethod(type, LeaderOnly.class);
-	}
-
-	private static boolean hasMethod(Class<?> type, Class<? extends Annotation> annotation) {
-		return !AnnotatedMethods.of(type, annotation).isEmpty();
-	}
-
 	private static boolean mentionsLocks(Class<?> type) {
 		return !type.getName().matches("io\\.quorumlock\\.spring\\..*Configuration")
-				&& (asksFor(type, (each) -> API.stream().anyMatch((api) -> api.isAssignableFrom(each)))
-						|| hasGuardedMethod(type, LockMode.ENFORCE));
+				&& asksFor(type, (each) -> API.stream().anyMatch((api) -> api.isAssignableFrom(each)));
 	}
 
 	/** Returns whether a field or a parameter of a class has one of the wanted types. */
