@@ -3,7 +3,6 @@ package io.quorumlock.spring.autoconfigure.store;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
-import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
@@ -12,9 +11,6 @@ import java.util.stream.Stream;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
-import io.quorumlock.election.LeaderElection;
-import io.quorumlock.job.Jobs;
-import io.quorumlock.listener.LeaderContainers;
 import io.quorumlock.spring.lock.advice.LockMode;
 import io.quorumlock.spring.method.AnnotatedBeans;
 
@@ -44,13 +40,11 @@ public enum LockUsage {
 	 */
 	CERTAIN;
 
-	private static final List<Class<?>> API = List.of(LockManager.class, LeaderElection.class, Jobs.class);
-
 	/** Returns the usage of the bean that needs locks most. */
 	static LockUsage of(ConfigurableListableBeanFactory beans, LockMode mode) {
 		AnnotatedBeans annotated = AnnotatedBeans.definedIn(beans);
 		if (annotated.has(LeaderOnly.class) || (mode != LockMode.OBSERVE && annotated.has(DistributedLock.class))
-				|| anyBean(beans, (name, type) -> isLockApi(type) && isInjected(beans, name))) {
+				|| anyBean(beans, (name, type) -> LockApi.provesUsage(type) && isInjected(beans, name))) {
 			return CERTAIN;
 		}
 		return (!annotated.names().isEmpty() || anyBean(beans, (name, type) -> mentionsLocks(type))) ? POSSIBLE : NONE;
@@ -72,18 +66,12 @@ public enum LockUsage {
 		boolean isOrdered = Executor.class.isAssignableFrom(type)
 				|| ScheduledAnnotationBeanPostProcessor.class.isAssignableFrom(type);
 		if (isOrdered || !beans.containsSingleton(name)) {
-			return asksFor(type, LockUsage::needsStore);
+			return asksFor(type, LockApi::includes);
 		}
 		return Stream.of(beans.getDependenciesForBean(name))
 			.filter(beans::containsBean)
 			.map((dependency) -> beans.getType(dependency, false))
-			.anyMatch((given) -> given != null && needsStore(given));
-	}
-
-	/** Returns whether beans of this type are of no use without a store. */
-	private static boolean needsStore(Class<?> type) {
-		return isLockApi(type) || Jobs.class.isAssignableFrom(type) || LeaderContainers.class.isAssignableFrom(type)
-				|| type.getName().startsWith("io.quorumlock.shedlock.");
+			.anyMatch((given) -> given != null && LockApi.includes(given));
 	}
 
 	/** Returns whether any bean has a {@link LeaderOnly} method. */
@@ -120,7 +108,7 @@ public enum LockUsage {
 
 	private static boolean mentionsLocks(Class<?> type) {
 		return !type.getName().matches("io\\.quorumlock\\.spring\\..*Configuration")
-				&& asksFor(type, (each) -> API.stream().anyMatch((api) -> api.isAssignableFrom(each)));
+				&& asksFor(type, LockApi::suggestsUsage);
 	}
 
 	/** Returns whether a field or a parameter of a class has one of the wanted types. */
@@ -135,12 +123,6 @@ public enum LockUsage {
 
 	private static boolean isInjected(ConfigurableListableBeanFactory beans, String name) {
 		return Stream.of(beans.getDependentBeans(name)).anyMatch((user) -> isOfApplication(beans, user));
-	}
-
-	/** Returns whether applications take locks or roles through beans of this type. */
-	private static boolean isLockApi(Class<?> type) {
-		return LockManager.class.isAssignableFrom(type) || LeaderElection.class.isAssignableFrom(type)
-				|| type.getName().startsWith("io.quorumlock.spring.integration.");
 	}
 
 	private static boolean isOfApplication(ConfigurableListableBeanFactory beans, String name) {
