@@ -1,8 +1,6 @@
 package io.quorumlock.spring.lock.advice;
 
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.Lease;
@@ -76,7 +74,7 @@ record LockSource(LockManager locks, LeaseRequest request, List<String> legacyKe
 			Lease lease = (!this.legacyKeys.isEmpty() && this.locks instanceof QuorumLockManager chooser)
 					? chooser.acquireWithOneOf(this.request, this.legacyKeys)
 					: this.locks.acquire(withFirstLegacyKey());
-			if (lease == null && isMock()) {
+			if (lease == null && MockitoMocks.isMock(this.locks)) {
 				return LeaseScope.unlocked();
 			}
 			if (this.definition.style().returnStyle() != ReturnStyle.DIRECT
@@ -121,8 +119,7 @@ record LockSource(LockManager locks, LeaseRequest request, List<String> legacyKe
 		CompletionStage<Lease> lease = (!this.legacyKeys.isEmpty() && this.locks instanceof QuorumLockManager chooser)
 				? chooser.acquireWithOneOfAsync(this.request, this.legacyKeys)
 				: this.locks.acquireAsync(withFirstLegacyKey());
-		return !isMock() ? lease : Objects.requireNonNullElse(lease, CompletableFuture.<Lease>completedFuture(null))
-			.thenApply((given) -> Objects.requireNonNullElse(given, LeaseScope.unlocked()));
+		return MockitoMocks.isMock(this.locks) ? MockitoMocks.orUnlocked(lease) : lease;
 	}
 
 	/**
@@ -138,14 +135,6 @@ record LockSource(LockManager locks, LeaseRequest request, List<String> legacyKe
 				lock().scope());
 		return new LeaseRequest(lock, plain.leaseTime(), plain.waitTime(), plain.maxHold(), plain.minHold(),
 				plain.retain(), plain.permits());
-	}
-
-	/**
-	 * Returns whether the lock manager is a Mockito mock. An unstubbed mock returns
-	 * {@code null} instead of a lease, and its test expects the method to run.
-	 */
-	private boolean isMock() {
-		return this.locks.getClass().getName().contains("$MockitoMock$");
 	}
 
 	@Override
