@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.node.NodeProblem;
-import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import org.jspecify.annotations.Nullable;
 
@@ -53,9 +52,8 @@ final class EtcdStoreType implements StoreType {
 	}
 
 	@Override
-	public InvalidLockPropertyException missing() {
-		return new InvalidLockPropertyException("lock.nodes", example(), "the module for locks in etcd is missing",
-				"Add the dependency 'io.quorumlock:lock-etcd'");
+	public Absence absence() {
+		return new Absence("the module for locks in etcd is missing", "Add the dependency 'io.quorumlock:lock-etcd'");
 	}
 
 	@Override

@@ -5,7 +5,6 @@ import java.util.Optional;
 
 import io.quorumlock.jdbc.store.SupportedDatabases;
 import io.quorumlock.node.NodeProblem;
-import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
@@ -71,9 +70,8 @@ final class DatabaseStoreType implements StoreType {
 	}
 
 	@Override
-	public InvalidLockPropertyException missing() {
-		return new InvalidLockPropertyException("lock.nodes", DatabaseNode.NAME,
-				"the application has no DataSource, or several",
+	public Absence absence() {
+		return new Absence("the application has no DataSource, or several",
 				"Define a DataSource, or mark one of several with @LockDataSource. You can also set "
 						+ "'lock.jdbc.url', or list only Redis servers");
 	}

@@ -10,7 +10,7 @@ import io.quorumlock.spring.autoconfigure.store.NoStore;
 final class NoDatabase extends NoStore implements DatabaseNode {
 
 	NoDatabase(InvalidLockPropertyException reason) {
-		super(reason::copy);
+		super(reason);
 	}
 
 }

@@ -103,7 +103,7 @@ final class MongoStoreType implements StoreType {
 		else {
 			return null;
 		}
-		return new NoStore(() -> isListed ? new InvalidLockPropertyException("lock.nodes", NAME, reason, remedy)
+		return new NoStore(isListed ? new InvalidLockPropertyException("lock.nodes", NAME, reason, remedy)
 				: InvalidLockPropertyException.notSet("lock.nodes", "the application has MongoDB, and " + reason,
 						remedy));
 	}

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 
 import io.quorumlock.node.NodeProblem;
-import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
@@ -91,8 +90,8 @@ final class RedisStoreType implements StoreType {
 	}
 
 	@Override
-	public InvalidLockPropertyException missing() {
-		return new InvalidLockPropertyException("lock.nodes", example(), "the client for Redis is missing",
+	public Absence absence() {
+		return new Absence("the client for Redis is missing",
 				"Use 'lock-spring-boot-starter', which includes the client, instead of the light starter. Without a "
 						+ "starter, add the dependencies 'io.quorumlock:lock-redis' and 'io.lettuce:lettuce-core'");
 	}

@@ -80,9 +80,9 @@ public final class MissingStore {
 			StoreChoice choice = StoreChoice.choose(beans, environment);
 			StoreType fallback = choice.stores().stream().filter(StoreType::isFallback).findFirst().orElse(null);
 			if (fallback != null && choice.reason() != StoreReason.LAST_RESORT) {
-				InvalidLockPropertyException missing = fallback.missing();
+
 				return "The locks belong in %s, because %s. However, %s. %s".formatted(fallback.description(),
-						choice.reason().text(), missing.getReason(), missing.getRemedy());
+						choice.reason().text(), fallback.absence().reason(), fallback.absence().remedy());
 			}
 		}
 		return advice();

@@ -1,7 +1,6 @@
 package io.quorumlock.spring.autoconfigure.store;
 
 import java.util.List;
-import java.util.function.Supplier;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 
@@ -14,14 +13,13 @@ import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyExceptio
  */
 public class NoStore implements Store {
 
-	private final Supplier<InvalidLockPropertyException> failure;
+	private final InvalidLockPropertyException failure;
 
 	/**
 	 * Creates the placeholder.
-	 * @param failure creates the exception that says what is missing, for a failed start
-	 * and for each request
+	 * @param failure says what is missing. A failed start and each request get a copy
 	 */
-	public NoStore(Supplier<InvalidLockPropertyException> failure) {
+	public NoStore(InvalidLockPropertyException failure) {
 		this.failure = failure;
 	}
 
@@ -30,11 +28,11 @@ public class NoStore implements Store {
 	 * @param isListed whether {@code lock.nodes} is set
 	 */
 	public static NoStore notFound(boolean isListed, String advice) {
-		return new NoStore(() -> MissingStore.failure(isListed, advice));
+		return new NoStore(MissingStore.failure(isListed, advice));
 	}
 
 	InvalidLockPropertyException failure() {
-		return this.failure.get();
+		return this.failure.copy();
 	}
 
 	@Override

@@ -82,12 +82,16 @@ public interface StoreType {
 		return false;
 	}
 
-	/** Returns the failure for {@code lock.nodes} naming this type without its bean. */
-	default InvalidLockPropertyException missing() {
-		return new InvalidLockPropertyException("lock.nodes", example(),
-				"the auto-configuration for " + description() + " is not active",
+	/** Explains why the bean of this type may be missing. */
+	default Absence absence() {
+		return new Absence("the auto-configuration for " + description() + " is not active",
 				"Add the dependencies of that store, and do not exclude its auto-configuration. In a test slice, add "
 						+ "@AutoConfigureTestLocks");
+	}
+
+	/** Returns the failure for {@code lock.nodes} naming this type without its bean. */
+	default InvalidLockPropertyException missing() {
+		return new InvalidLockPropertyException("lock.nodes", example(), absence().reason(), absence().remedy());
 	}
 
 	/** Returns the default timeouts. */
@@ -132,6 +136,15 @@ public interface StoreType {
 	 * scripts.
 	 */
 	default void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+	}
+
+	/**
+	 * Why a type of store has no bean.
+	 *
+	 * @param reason words that can follow "but"
+	 * @param remedy what to change, without a full stop at the end
+	 */
+	record Absence(String reason, String remedy) {
 	}
 
 }
