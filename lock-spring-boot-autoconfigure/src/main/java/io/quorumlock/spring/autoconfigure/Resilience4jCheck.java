@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
@@ -33,6 +34,8 @@ final class Resilience4jCheck {
 
 	private static final String OTHER_THREAD = "on another thread, where Lease.current() and nested calls do not find "
 			+ "the lease and transactions are not fenced";
+
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -83,11 +86,21 @@ final class Resilience4jCheck {
 	private Position position(LeasedMethod method, String name) {
 		String aspectType = PACKAGE + "spring6." + name.toLowerCase(Locale.ROOT) + ".configure." + name + "Aspect";
 		ClassLoader loader = this.beans.getBeanClassLoader();
-		if (!annotation(method, name).isPresent() || !ClassUtils.isPresent(aspectType, loader)) {
+		if (!annotation(method, name).isPresent()) {
 			return Position.ABSENT;
 		}
-		Object aspect = this.beans.getBeanProvider(ClassUtils.resolveClassName(aspectType, loader)).getIfUnique();
+		boolean isKnown = ClassUtils.isPresent(aspectType, loader);
+		Object aspect = isKnown
+				? this.beans.getBeanProvider(ClassUtils.resolveClassName(aspectType, loader)).getIfUnique() : null;
 		if (!(aspect instanceof Ordered ordered)) {
+			// If the class is there but has no bean, the annotation has no effect
+			if (!isKnown || aspect != null) {
+				this.warnOnce.atWarn()
+					.log("{} has @{} of Resilience4j, whose aspect {} cannot be found or has no order. The library "
+							+ "therefore cannot check that this and similar methods keep their leases. Move the "
+							+ "annotations of Resilience4j to a method of another bean that calls this method", method,
+							name, aspectType);
+			}
 			return Position.ABSENT;
 		}
 		String advisor = (method.annotationType() == LeaderOnly.class) ? "leaderOnlyAdvisor" : "distributedLockAdvisor";

@@ -12,6 +12,9 @@ import io.github.resilience4j.circuitbreaker.annotation.CircuitBreaker;
 import io.github.resilience4j.micrometer.annotation.Timer;
 import io.github.resilience4j.ratelimiter.annotation.RateLimiter;
 import io.github.resilience4j.retry.annotation.Retry;
+import io.github.resilience4j.spring6.bulkhead.configure.BulkheadAspect;
+import io.github.resilience4j.spring6.retry.configure.RetryAspect;
+import io.github.resilience4j.spring6.timelimiter.configure.TimeLimiterAspect;
 import io.github.resilience4j.springboot.bulkhead.autoconfigure.BulkheadAutoConfiguration;
 import io.github.resilience4j.springboot.circuitbreaker.autoconfigure.CircuitBreakerAutoConfiguration;
 import io.github.resilience4j.springboot.micrometer.autoconfigure.TimerAutoConfiguration;
@@ -28,10 +31,13 @@ import io.quorumlock.test.TestLocks;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -47,6 +53,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 class Resilience4jTests {
 
 	private static final String WARNING = " is not protected beside Resilience4j: ";
+
+	private static final String UNCHECKED = " cannot be found or has no order";
 
 	private static final String[] OUTSIDE = { "resilience4j.retry.retry-aspect-order=1",
 			"resilience4j.circuitbreaker.circuit-breaker-aspect-order=2",
@@ -87,7 +95,17 @@ class Resilience4jTests {
 		assertThat(output).containsOnlyOnce("Harmful.pay(Work)" + WARNING + "@TimeLimiter")
 			.containsOnlyOnce("Harmful.repeat(AtomicInteger)" + WARNING + "@Retry")
 			.containsOnlyOnce("Pooled.poll()" + WARNING + "@Bulkhead")
-			.doesNotContain("Pooled.semaphore()");
+			.doesNotContain("Pooled.semaphore()", UNCHECKED);
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { TimeLimiterAspect.class, RetryAspect.class, BulkheadAspect.class })
+	void aspectThatCannotBeFoundIsReportedOnce(Class<?> aspect, CapturedOutput output) {
+		ApplicationContextRunner runner = RetryOrder.application().withClassLoader(new FilteredClassLoader(aspect));
+		runner.withBean(Bank.class).withBean(Caller.class).run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).doesNotContain(UNCHECKED);
+		runner.withBean(Harmful.class).withBean(Pooled.class).run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).containsOnlyOnce(UNCHECKED).contains(aspect.getName() + UNCHECKED);
 	}
 
 	@Test
