@@ -8,8 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 
 import org.springframework.aop.support.AopUtils;
-import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.stereotype.Component;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -32,7 +30,7 @@ public final class AnnotatedMethods {
 	 */
 	public static Set<Method> of(Class<?> type, Class<? extends Annotation> annotationType) {
 		Set<Method> methods = new LinkedHashSet<>();
-		if (isCandidate(type, annotationType)) {
+		if (AnnotatedTypes.mayHave(type, annotationType)) {
 			ReflectionUtils.doWithMethods(type, (method) -> {
 				Method specific = mostSpecific(method, type);
 				if (AnnotationLookup.isPresent(annotationType, type, specific)) {
@@ -43,18 +41,9 @@ public final class AnnotatedMethods {
 		return methods;
 	}
 
-	static boolean isCandidate(Class<?> type, Class<? extends Annotation> annotationType) {
-		return !isPartOfSpring(type) && AnnotatedTypes.mayHave(type, annotationType);
-	}
-
 	private static Method mostSpecific(Method method, Class<?> type) {
 		boolean overridable = !Modifier.isPrivate(method.getModifiers()) && !Modifier.isStatic(method.getModifiers());
 		return overridable ? AopUtils.getMostSpecificMethod(method, type) : method;
-	}
-
-	private static boolean isPartOfSpring(Class<?> type) {
-		return type.getName().startsWith("org.springframework.")
-				&& !AnnotatedElementUtils.isAnnotated(type, Component.class);
 	}
 
 }
