@@ -133,18 +133,11 @@ class AnnotatedMethodConfiguration {
 	}
 
 	@Bean
-	LeaderInspection lockLeaderInspection(Environment environment, ConfigurableListableBeanFactory beanFactory,
-			JobCoordinator coordinator) {
-		return new LeaderInspection(leaderReader(environment, beanFactory), new ProxyReach(ProxyMode.of(beanFactory)),
-				() -> BeanNames.has(beanFactory, LeaderElection.class), coordinator);
-	}
-
-	@Bean
 	RunOnGrantListener lockGrantedRuns(ObjectProvider<LeaderElection> election,
-			ObjectProvider<LeaderInspection> inspection, ObjectProvider<JobCoordinator> coordinator,
+			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<JobCoordinator> coordinator,
 			BeanFactory beanFactory, TimeSource time) {
-		return new RunOnGrantListener(election::getObject, inspection::getObject, coordinator::getObject, beanFactory,
-				time);
+		return new RunOnGrantListener(election::getObject, () -> scanner.getObject().inspection(LeaderInspection.class),
+				coordinator::getObject, beanFactory, time);
 	}
 
 	@Bean
@@ -168,10 +161,13 @@ class AnnotatedMethodConfiguration {
 
 	@Bean
 	AnnotatedMethodScanner lockAnnotatedMethodScanner(ObjectProvider<LockSettings> settings,
-			LeaderInspection lockLeaderInspection, JobCoordinator coordinator, EarlyBeans lockEarlyBeans,
-			Environment environment, ConfigurableListableBeanFactory beanFactory) {
+			JobCoordinator lockScheduledRuns, EarlyBeans lockEarlyBeans, Environment environment,
+			ConfigurableListableBeanFactory beanFactory) {
+		LeaderInspection leaders = new LeaderInspection(leaderReader(environment, beanFactory),
+				new ProxyReach(ProxyMode.of(beanFactory)), () -> BeanNames.has(beanFactory, LeaderElection.class),
+				lockScheduledRuns);
 		return new AnnotatedMethodScanner(beanFactory,
-				List.of(lockInspection(settings, environment, beanFactory, coordinator), lockLeaderInspection),
+				List.of(lockInspection(settings, environment, beanFactory, lockScheduledRuns), leaders),
 				lockEarlyBeans);
 	}
 

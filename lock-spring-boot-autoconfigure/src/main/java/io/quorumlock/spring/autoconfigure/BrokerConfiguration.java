@@ -19,12 +19,11 @@ class BrokerConfiguration {
 
 	@Bean
 	EndpointRegistrations lockEndpointRegistrations(RoleContainers containers,
-			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<LeaderInspection> inspection,
-			ConfigurableApplicationContext context) {
+			ObjectProvider<AnnotatedMethodScanner> scanner, ConfigurableApplicationContext context) {
 		return new EndpointRegistrations(containers,
 				AnnotatedMethodConfiguration.leaderReader(context.getEnvironment(), context.getBeanFactory()), () -> {
 					scanner.getObject().scan();
-					return !inspection.getObject().roles().isEmpty();
+					return !scanner.getObject().inspection(LeaderInspection.class).roles().isEmpty();
 				}, context);
 	}
 

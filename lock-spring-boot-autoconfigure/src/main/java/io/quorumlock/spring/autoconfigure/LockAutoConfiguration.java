@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
@@ -17,6 +18,7 @@ import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.leader.RoleCampaigns;
 import io.quorumlock.spring.listener.ListenerRuntimeHints;
 import io.quorumlock.spring.listener.RoleContainers;
+import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -71,16 +73,17 @@ public final class LockAutoConfiguration {
 
 	@Bean
 	RoleContainers lockLeaderContainers(ObjectProvider<LeaderElection> election,
-			ObjectProvider<LeaderInspection> inspection, ObjectProvider<RoleCampaigns> campaigns,
+			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<RoleCampaigns> campaigns,
 			ObjectProvider<LockSettings> settings, ObjectProvider<LifecycleProperties> lifecycle,
 			ApplicationContext context, TimeSource time) {
+		Supplier<LeaderInspection> inspection = () -> scanner.getObject().inspection(LeaderInspection.class);
 		Function<String, Duration> shutdownTimeouts = (role) -> {
-			Duration drain = settings.getObject().roles(inspection.getObject()::roles).apply(role).drainTimeout();
+			Duration drain = settings.getObject().roles(inspection.get()::roles).apply(role).drainTimeout();
 			Duration phase = lifecycle.getIfAvailable(LifecycleProperties::new).getTimeoutPerShutdownPhase();
 			return (phase.compareTo(drain) < 0) ? phase : drain;
 		};
 		return new RoleContainers(election::getObject, shutdownTimeouts, (role) -> {
-			inspection.getObject().addRole(role);
+			inspection.get().addRole(role);
 			campaigns.getObject().update();
 		}, context, time);
 	}

@@ -13,6 +13,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.listener.RoleContainers;
+import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.spring.metrics.binder.JobMetrics;
 import io.quorumlock.spring.metrics.binder.LeadershipMetrics;
@@ -73,12 +74,12 @@ public final class LockMetricsAutoConfiguration {
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(LeaderElection.class)
 	LeadershipMetrics lockLeadershipMetrics(MeterRegistry registry, LeaderElection election,
-			ObjectProvider<LeaderInspection> inspection, LockProperties properties,
+			ObjectProvider<AnnotatedMethodScanner> scanner, LockProperties properties,
 			ObjectProvider<RoleContainers> containers, ObjectProvider<TimeSource> time) {
 		RoleContainers all = containers.getIfAvailable();
 		return new LeadershipMetrics(registry, election, () -> {
-			LeaderInspection found = properties.leader().enabled() ? inspection.getIfAvailable() : null;
-			return (found != null) ? found.roles() : Set.of();
+			AnnotatedMethodScanner found = properties.leader().enabled() ? scanner.getIfAvailable() : null;
+			return (found != null) ? found.inspection(LeaderInspection.class).roles() : Set.of();
 		}, (role) -> (all != null) ? all.stopped(role).size() : 0, SystemTimeSource.unlessDefined(time));
 	}
 

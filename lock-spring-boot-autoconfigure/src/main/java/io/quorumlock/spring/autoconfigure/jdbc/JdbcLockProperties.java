@@ -33,6 +33,7 @@ public record JdbcLockProperties(@DefaultValue("always") InitializeSchema initia
 	 * would make the JVM create classes for all components.
 	 */
 	@Override
+	@SuppressWarnings("checkstyle:EqualsHashCode") // The record generates equals()
 	public int hashCode() {
 		return Objects.hashCode(this.tablePrefix);
 	}

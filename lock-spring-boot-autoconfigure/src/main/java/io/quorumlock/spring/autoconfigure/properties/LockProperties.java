@@ -143,6 +143,7 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * would make the JVM create classes for all components.
 	 */
 	@Override
+	@SuppressWarnings("checkstyle:EqualsHashCode") // The record generates equals()
 	public int hashCode() {
 		return Objects.hashCode(this.namespace);
 	}

@@ -23,6 +23,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.leader.LeaderInspection;
+import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.time.LockCallbacks;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
@@ -178,7 +179,8 @@ class SimulatedApplication {
 
 		@Bean
 		QuorumLeaderElection lockLeaderElection(Instance instance, QuorumLockManager manager, LockSettings settings,
-				ApplicationEventPublisher publisher, LeaderInspection inspection) {
+				ApplicationEventPublisher publisher, AnnotatedMethodScanner scanner) {
+			LeaderInspection inspection = scanner.inspection(LeaderInspection.class);
 			return new QuorumLeaderElection(manager, settings.roles(inspection::roles), publisher::publishEvent,
 					new SimulatedExecutor(instance.process(), "lock-leadership-", 1));
 		}
