@@ -1,17 +1,12 @@
 package io.quorumlock.spring.method;
 
 import java.lang.annotation.Annotation;
-import java.lang.reflect.Method;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.Map;
+import java.lang.reflect.AnnotatedElement;
 
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.AnnotationUtils;
 import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.util.ConcurrentReferenceHashMap;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -20,9 +15,6 @@ import org.springframework.util.ReflectionUtils;
  * instead goes through the supertypes again for each method.
  */
 public final class AnnotatedTypes {
-
-	/** The advisors, the index and the jobs all ask about the same classes. */
-	private static final Map<Class<?>, Annotation[]> WRITTEN = new ConcurrentReferenceHashMap<>();
 
 	private AnnotatedTypes() {
 	}
@@ -45,9 +37,13 @@ public final class AnnotatedTypes {
 		if (type == null || !AnnotationUtils.isCandidateClass(type, annotationType)) {
 			return false;
 		}
-		Annotation[] written = WRITTEN.computeIfAbsent(type, AnnotatedTypes::writtenIn);
-		if (written.length > 0 && MergedAnnotations.from(written).isPresent(annotationType)) {
+		if (isOn(type, annotationType)) {
 			return true;
+		}
+		for (AnnotatedElement method : ReflectionUtils.getDeclaredMethods(type)) {
+			if (isOn(method, annotationType)) {
+				return true;
+			}
 		}
 		for (Class<?> implemented : type.getInterfaces()) {
 			if (occursIn(implemented, annotationType)) {
@@ -57,14 +53,8 @@ public final class AnnotatedTypes {
 		return occursIn(type.getSuperclass(), annotationType);
 	}
 
-	/** Returns the annotations on a class itself and on the methods that it declares. */
-	private static Annotation[] writtenIn(Class<?> type) {
-		List<Annotation> written = new ArrayList<>();
-		Collections.addAll(written, type.getDeclaredAnnotations());
-		for (Method method : ReflectionUtils.getDeclaredMethods(type)) {
-			Collections.addAll(written, method.getDeclaredAnnotations());
-		}
-		return written.toArray(new Annotation[0]);
+	private static boolean isOn(AnnotatedElement element, Class<? extends Annotation> annotationType) {
+		return element.getDeclaredAnnotations().length > 0 && MergedAnnotations.from(element).isPresent(annotationType);
 	}
 
 }
