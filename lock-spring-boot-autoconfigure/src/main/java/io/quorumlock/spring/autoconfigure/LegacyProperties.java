@@ -14,7 +14,7 @@ import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
- * Keeps renamed properties working under their former names, and logs one warning that
+ * Keeps renamed properties working under their legacy names, and logs one warning that
  * lists all properties to change. It runs before the properties are bound.
  */
 final class LegacyProperties {
@@ -25,7 +25,7 @@ final class LegacyProperties {
 	private static final String AUDIT_EVENTS = "Use the endpoint 'auditevents', and add it to "
 			+ "'management.endpoints.web.exposure.include'.";
 
-	/** Former names that still work, each with the current name. */
+	/** Legacy names that still work, each with the current name. */
 	static final Map<String, String> RENAMED = Map.of("lock.allow-sentinel", "lock.allow-failover");
 
 	/** Removed properties, each with advice on what to do instead. */

@@ -137,13 +137,13 @@ final class AuditChain {
 	private static String unescape(String text) {
 		StringBuilder result = new StringBuilder(text.length());
 		for (int i = 0; i < text.length(); i++) {
-			char mark = text.charAt(i);
-			if (mark == '\\' && i + 1 < text.length()) {
+			char character = text.charAt(i);
+			if (character == '\\' && i + 1 < text.length()) {
 				char escaped = text.charAt(++i);
 				result.append((escaped == 't') ? '\t' : (escaped == 'n') ? '\n' : (escaped == 'r') ? '\r' : escaped);
 			}
 			else {
-				result.append(mark);
+				result.append(character);
 			}
 		}
 		return result.toString();

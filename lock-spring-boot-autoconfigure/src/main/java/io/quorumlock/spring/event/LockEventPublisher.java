@@ -67,9 +67,9 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 				this.auditor.onEvent(time, event);
 			}
 			publish(event);
-			Object former = former(event);
-			if (former != null) {
-				publish(former);
+			Object legacy = legacy(event);
+			if (legacy != null) {
+				publish(legacy);
 			}
 		});
 	}
@@ -130,7 +130,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 	 * version 0.1, or {@code null} if there is none.
 	 */
 	@SuppressWarnings("deprecation")
-	private static @Nullable Object former(LockEvent event) {
+	private static @Nullable Object legacy(LockEvent event) {
 		if (event instanceof ForcedReleaseRequested request) {
 			return new ForceAsked(request.lock(), request.token(), request.from(), request.to());
 		}

@@ -49,8 +49,8 @@ public final class ReadinessListener
 	private CompletableFuture<Void> commanded = CompletableFuture.completedFuture(null);
 
 	/**
-	 * Creates a watch that reacts once a change of readiness has lasted for the timeout.
-	 * A timeout of zero switches the watch off.
+	 * Creates a listener that reacts once a change of readiness has lasted for the
+	 * timeout. A timeout of zero switches the listener off.
 	 */
 	public ReadinessListener(LeaderElection election, Duration timeout, Timers timers) {
 		this.election = election;
@@ -111,7 +111,7 @@ public final class ReadinessListener
 	}
 
 	/**
-	 * Stops watching. An application that shuts down refuses traffic too, but it must not
+	 * Stops reacting. An application that shuts down refuses traffic too, but it must not
 	 * give up its roles for that reason while the leader's work is in progress.
 	 */
 	@Override
@@ -126,8 +126,8 @@ public final class ReadinessListener
 	}
 
 	/**
-	 * Keeps the watch running while the context is paused. This overrides a method that
-	 * {@link SmartLifecycle} has since Spring Framework 7.
+	 * Keeps the listener running while the context is paused. This overrides a method
+	 * that {@link SmartLifecycle} has since Spring Framework 7.
 	 */
 	@SuppressWarnings("MissingOverride")
 	public boolean isPauseable() {

@@ -61,7 +61,7 @@ public final class LockConsoleEndpointAutoConfiguration {
 			ConfigurableListableBeanFactory beans) {
 		String console = path("lockconsole", environment);
 		// Links are relative to the console's own path, which may have several segments.
-		String up = "../".repeat((int) console.chars().filter((mark) -> mark == '/').count());
+		String up = "../".repeat((int) console.chars().filter((character) -> character == '/').count());
 		ConsoleLinks links = new ConsoleLinks(console.substring(console.lastIndexOf('/') + 1),
 				path(up, "locks", locks, access, environment), path(up, "leadership", leadership, access, environment),
 				path(up, "lockjobs", jobs, access, environment));

@@ -85,7 +85,7 @@ final class DataSourceBeans {
 		boolean isMarked() {
 			AbstractBeanDefinition definition = definition();
 			return definition.isAutowireCandidate() && (definition.hasQualifier(LockDataSource.class.getName())
-					|| hasMark(this.name) || hasMark("scopedTarget." + this.name));
+					|| hasAnnotation(this.name) || hasAnnotation("scopedTarget." + this.name));
 		}
 
 		boolean isDefault() {
@@ -102,7 +102,7 @@ final class DataSourceBeans {
 							: new RootBeanDefinition();
 		}
 
-		private boolean hasMark(String bean) {
+		private boolean hasAnnotation(String bean) {
 			return this.factory.containsLocalBean(bean)
 					&& this.factory.findAnnotationOnBean(bean, LockDataSource.class, false) != null;
 		}

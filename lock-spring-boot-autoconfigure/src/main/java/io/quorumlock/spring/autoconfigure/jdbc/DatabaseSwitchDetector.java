@@ -33,7 +33,7 @@ final class DatabaseSwitchDetector {
 	private volatile boolean closed;
 
 	/**
-	 * Creates a watch that has not started yet.
+	 * Creates a detector that has not started yet.
 	 * @param ofLocks supplies the URL of the connection for locks
 	 * @param ofDataSource supplies the URL to which the {@code DataSource} now leads. It
 	 * may block
@@ -44,7 +44,7 @@ final class DatabaseSwitchDetector {
 		this.timers = timers;
 	}
 
-	/** Checks once a minute, until the watch is closed. */
+	/** Checks once a minute, until the detector is closed. */
 	void start() {
 		this.timers.runOrQueue(() -> this.timers.schedule(INTERVAL.toNanos(), () -> {
 			if (!this.closed) {

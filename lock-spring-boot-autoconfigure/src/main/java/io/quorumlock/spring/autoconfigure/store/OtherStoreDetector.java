@@ -37,11 +37,11 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * lock properties, for example when a release adds Spring Data Redis and the library
  * therefore chooses Redis instead of the database.
  * <p>
- * The watch searches each {@link OtherStore} for registered instances, and reports them
- * to the {@link NodeSetGuard}, which decides whether this instance may take locks. The
- * constructor runs the first search, so that a conflict can stop the startup. The search
- * is then repeated until shutdown, because an instance that starts later may have no
- * connection to this instance's store, and so cannot notice the conflict itself.
+ * The detector searches each {@link OtherStore} for registered instances, and reports
+ * them to the {@link NodeSetGuard}, which decides whether this instance may take locks.
+ * The constructor runs the first search, so that a conflict can stop the startup. The
+ * search is then repeated until shutdown, because an instance that starts later may have
+ * no connection to this instance's store, and so cannot notice the conflict itself.
  * <p>
  * Each store is searched on its own thread. The guard reads the results from the volatile
  * field {@code seen}, and compares them on the engine's thread.
@@ -71,7 +71,7 @@ public final class OtherStoreDetector implements AutoCloseable {
 	 */
 	private static final Duration UNBLOCKING_TIME = Duration.ofSeconds(15);
 
-	private final List<Watched> stores;
+	private final List<PolledStore> stores;
 
 	private final LockProperties properties;
 
@@ -87,15 +87,15 @@ public final class OtherStoreDetector implements AutoCloseable {
 		this.properties = properties;
 		this.ticker = ticker;
 		this.isNamed = settings.isNamed();
-		// The watch registers under its own id, because one of the other stores may be
+		// The detector registers under its own id, because one of the other stores may be
 		// the very store that keeps this instance's locks.
 		this.member = settings.member(quorum).forAtLeast(Duration.ofMinutes(3));
-		this.stores = finders.flatMap((finder) -> finder.stores().stream()).map(Watched::new).toList();
+		this.stores = finders.flatMap((finder) -> finder.stores().stream()).map(PolledStore::new).toList();
 		inAll((store) -> store.poll(null), TIMEOUT);
 		this.stores.stream().filter((store) -> store.seen == null).forEach((store) -> store.skip("no answer in time"));
 	}
 
-	private void inAll(Consumer<Watched> task, Duration timeout) {
+	private void inAll(Consumer<PolledStore> task, Duration timeout) {
 		CompletableFuture<?>[] tasks = this.stores.stream()
 			.map((store) -> CompletableFuture.runAsync(TracingSuppression.task(() -> task.accept(store)), store.thread))
 			.toArray(CompletableFuture<?>[]::new);
@@ -147,19 +147,19 @@ public final class OtherStoreDetector implements AutoCloseable {
 
 	/** Starts the repeated search. Called once the nodes are connected. */
 	void start(NodeSetGuard guard, Timers timers) {
-		this.stores
-			.forEach((store) -> store.thread.execute(TracingSuppression.task(() -> store.watch(guard, timers, 1))));
+		this.stores.forEach(
+				(store) -> store.thread.execute(TracingSuppression.task(() -> store.keepPolling(guard, timers, 1))));
 	}
 
 	@Override
 	public void close() {
-		inAll(Watched::leave, Duration.ofSeconds(1));
+		inAll(PolledStore::leave, Duration.ofSeconds(1));
 		this.stores.forEach((store) -> store.thread.shutdownNow());
-		this.stores.forEach((watched) -> watched.store.close());
+		this.stores.forEach((polled) -> polled.store.close());
 	}
 
-	/** One watched store. Each has its own thread, because a store may hang. */
-	private final class Watched {
+	/** A store that is polled. Each has its own thread, because a store may hang. */
+	private final class PolledStore {
 
 		private final OtherStore store;
 
@@ -184,7 +184,7 @@ public final class OtherStoreDetector implements AutoCloseable {
 
 		private long missingSince;
 
-		Watched(OtherStore store) {
+		PolledStore(OtherStore store) {
 			CustomizableThreadFactory threads = new CustomizableThreadFactory("lock-stores-");
 			threads.setDaemon(true);
 			this.store = store;
@@ -193,13 +193,13 @@ public final class OtherStoreDetector implements AutoCloseable {
 		}
 
 		@SuppressWarnings("FutureReturnValueIgnored")
-		void watch(NodeSetGuard guard, Timers timers, int polls) {
+		void keepPolling(NodeSetGuard guard, Timers timers, int polls) {
 			poll(OtherStoreDetector.this.isNamed ? guard.nodeSet() : null);
 			timers.execute(guard::compare);
 			// While a conflict keeps this instance from taking locks, search often, to
 			// notice soon that the other instances are gone.
 			int next = (guard.obstacle() != null) ? 1 : polls + 1;
-			this.thread.schedule(TracingSuppression.task(() -> watch(guard, timers, next)),
+			this.thread.schedule(TracingSuppression.task(() -> keepPolling(guard, timers, next)),
 					PAUSES.apply(Math.min(next, 10)), TimeUnit.MILLISECONDS);
 		}
 

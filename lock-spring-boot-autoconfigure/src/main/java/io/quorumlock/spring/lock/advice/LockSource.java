@@ -57,7 +57,7 @@ record LockSource(LockManager locks, LeaseRequest request, List<String> legacyKe
 
 	@Override
 	public LeaseSource remainder(Reentry reentry) {
-		// An array is a single key. If that is missing, the joined key is a former key
+		// An array is a single key. If that is missing, the joined key is a legacy key
 		return (reentry == Reentry.NONE) ? this : new LockSource(this.locks, reentry.remainder(this.request), List.of(),
 				this.definition, this.observed);
 	}
@@ -123,7 +123,7 @@ record LockSource(LockManager locks, LeaseRequest request, List<String> legacyKe
 	}
 
 	/**
-	 * Returns the request with the first former key added, if there is one. This is for a
+	 * Returns the request with the first legacy key added, if there is one. This is for a
 	 * lock manager that the application defines, which cannot choose among several keys.
 	 */
 	private LeaseRequest withFirstLegacyKey() {

@@ -142,7 +142,7 @@ class OtherStoreTests {
 		this.both.withPropertyValues("lock.nodes=datasource").run((context) -> {
 			redis.execute("DEL lock:{0}:node " + MEMBERS);
 			redis.execute("CONFIG RESETSTAT");
-			// The instance has acted on its first look before it takes the second one
+			// The instance has acted on its first poll before it takes the second one
 			awaitPollsOfRedis(2);
 			assertThatExceptionOfType(QuorumUnavailableException.class)
 				.isThrownBy(() -> context.getBean(LockManager.class).tryAcquire(LeaseRequest.of("report")))

@@ -70,9 +70,9 @@ class LossTests {
 			this.locks.lastLease().lose();
 			interrupted.add(Thread.currentThread().isInterrupted());
 		};
-		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(this.jobs::formerInterrupt);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(this.jobs::legacyInterrupt);
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(this.jobs::composedInterrupt);
-		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(this.jobs::formerSignal);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(this.jobs::legacySignal);
 		assertThat(interrupted).containsExactly(true, true, false);
 	}
 
@@ -176,12 +176,12 @@ class LossTests {
 		}
 
 		@DistributedLock(name = "job", onLost = OnLost.INTERRUPT)
-		public void formerInterrupt() {
+		public void legacyInterrupt() {
 			this.body.run();
 		}
 
 		@DistributedLock(name = "job", onLost = OnLost.SIGNAL)
-		public void formerSignal() {
+		public void legacySignal() {
 			this.body.run();
 		}
 
