@@ -40,8 +40,8 @@ import org.springframework.core.env.Environment;
  * <p>
  * Each bean definition slows down the start of every application. An object is therefore
  * a bean only if users may inject or replace it, if Spring has to call it, or if several
- * configurations share it. A parameter of an internal type has the name of its bean,
- * which saves Spring a search through all definitions.
+ * configurations share it. A parameter that has the name of its bean saves Spring a
+ * search through all definitions.
  */
 @AutoConfiguration
 @ConditionalOnSetting(value = "lock.enabled", missing = true)

@@ -16,17 +16,16 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextRefreshedEvent;
-import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.context.event.EventListener;
 
 /**
  * Runs the checks of the application at startup, each at the earliest moment at which it
  * can know its answer. The methods are in the order in which Spring calls them.
  */
-final class StartupChecks implements SmartInitializingSingleton, SmartLifecycle, SmartApplicationListener {
+final class StartupChecks implements SmartInitializingSingleton, SmartLifecycle {
 
 	/** The name of this bean, which each context with the library's advice has. */
 	static final String NAME = "lockStartupChecks";
@@ -73,26 +72,21 @@ final class StartupChecks implements SmartInitializingSingleton, SmartLifecycle,
 		this.running = true;
 	}
 
-	@Override
-	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
-		return ContextRefreshedEvent.class.isAssignableFrom(type) || ApplicationReadyEvent.class.isAssignableFrom(type);
-	}
-
-	@Override
-	public void onApplicationEvent(ApplicationEvent event) {
-		if (event instanceof ApplicationReadyEvent ready && ready.getApplicationContext().equals(this.context)) {
-			new UnmanagedListenerCheck(this.scanner.inspection(LeaderInspection.class),
-					this.beans.getBean("lockLeaderContainers", RoleContainers.class), this.context)
-				.onApplicationEvent(ready);
-		}
-		else if (event instanceof ContextRefreshedEvent refreshed && isNearestTo(refreshed.getApplicationContext())) {
-			this.hierarchy.checkFamilyOf(refreshed.getApplicationContext());
+	// A SmartApplicationListener would be created by the first event of any type
+	@EventListener
+	void onRefreshed(ContextRefreshedEvent event) {
+		// All ancestors of a context receive its event, and the nearest handles it
+		ApplicationContext source = event.getApplicationContext();
+		if (source.containsBean(NAME) && source.getBean(NAME) == this) {
+			this.hierarchy.checkFamilyOf(source);
 		}
 	}
 
-	/** All ancestors of a context receive its events, and the nearest handles them. */
-	private boolean isNearestTo(ApplicationContext source) {
-		return source.containsBean(NAME) && source.getBean(NAME) == this;
+	@EventListener
+	void onReady(ApplicationReadyEvent event) {
+		new UnmanagedListenerCheck(this.scanner.inspection(LeaderInspection.class),
+				this.beans.getBean("lockLeaderContainers", RoleContainers.class), this.context)
+			.onApplicationEvent(event);
 	}
 
 	@Override
