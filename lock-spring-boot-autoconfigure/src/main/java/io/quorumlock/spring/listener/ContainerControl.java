@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.election.Leadership;
+import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

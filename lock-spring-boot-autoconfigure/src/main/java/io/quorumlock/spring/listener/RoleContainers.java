@@ -28,6 +28,7 @@ import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.listener.LeaderContainers;
 import io.quorumlock.spring.boot.LibraryChange;
 import io.quorumlock.spring.leader.ListenerGate;
+import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -13,6 +13,7 @@ import io.quorumlock.spring.boot.RenamingExtension;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.testkit.Await;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;

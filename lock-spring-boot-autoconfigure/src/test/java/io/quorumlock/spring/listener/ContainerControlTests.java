@@ -8,6 +8,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.KafkaBroker;

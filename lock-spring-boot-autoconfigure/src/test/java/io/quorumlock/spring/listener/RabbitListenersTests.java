@@ -24,6 +24,7 @@ import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RabbitBroker;
 import io.quorumlock.testkit.TestTimeouts;

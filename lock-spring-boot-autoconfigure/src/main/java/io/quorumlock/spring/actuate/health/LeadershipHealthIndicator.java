@@ -16,7 +16,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.spring.actuate.health.HealthReport.Status;
-import io.quorumlock.spring.listener.StoppedContainer;
+import io.quorumlock.spring.leader.StoppedContainer;
 
 /**
  * The check behind the {@code leadership} health indicator. It reports {@code DOWN} if

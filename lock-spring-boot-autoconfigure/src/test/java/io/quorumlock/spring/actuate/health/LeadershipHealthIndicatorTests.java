@@ -12,7 +12,7 @@ import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.spring.fake.FakeLeaderElection;
-import io.quorumlock.spring.listener.StoppedContainer;
+import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

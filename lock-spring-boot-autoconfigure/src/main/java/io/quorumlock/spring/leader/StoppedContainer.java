@@ -1,4 +1,4 @@
-package io.quorumlock.spring.listener;
+package io.quorumlock.spring.leader;
 
 /**
  * A container that should consume on this leader, but does not.
