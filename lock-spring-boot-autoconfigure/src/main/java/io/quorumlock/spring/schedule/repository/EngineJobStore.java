@@ -11,7 +11,6 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
-import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.engine.LockEngine;
@@ -68,7 +67,7 @@ record EngineJobStore(LockEngine engine) implements JobStore {
 				return acquired.lease();
 			}
 			throw (outcome instanceof AcquireResult.Unavailable unavailable)
-					? new QuorumUnavailableException(lock, wait, this.engine.settings().quorum(), unavailable.votes())
+					? unavailable.after(wait).toException(lock, this.engine.settings().quorum())
 					: new LockNotAcquiredException(lock, wait);
 		});
 	}
