@@ -3,6 +3,7 @@ package io.quorumlock.testing;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -29,6 +30,8 @@ public final class RecordedLog implements AutoCloseable {
 		this.logger = (Logger) LoggerFactory.getLogger(name);
 		this.level = this.logger.getLevel();
 		this.logger.setLevel(Level.DEBUG);
+		// Other threads log while a test reads the lines
+		this.appender.list = new CopyOnWriteArrayList<>();
 		this.logger.addAppender(this.appender);
 		this.appender.start();
 	}
@@ -39,6 +42,17 @@ public final class RecordedLog implements AutoCloseable {
 	 */
 	public List<String> lines() {
 		return this.appender.list.stream().map((line) -> line.getLevel() + " " + line.getFormattedMessage()).toList();
+	}
+
+	/**
+	 * The warnings and errors that were written.
+	 * @return the text of each line, followed by a remark if it has a stack trace
+	 */
+	public List<String> warnings() {
+		return this.appender.list.stream()
+			.filter((line) -> line.getLevel().isGreaterOrEqual(Level.WARN))
+			.map((line) -> line.getFormattedMessage() + ((line.getThrowableProxy() != null) ? " [stack trace]" : ""))
+			.toList();
 	}
 
 	/**

@@ -20,8 +20,8 @@ import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.records.node.RecordLocks;
 import io.quorumlock.records.node.RecordStore.Write;
 import io.quorumlock.records.node.RecordStoreException;
-import io.quorumlock.records.testing.Warnings;
 import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.junit.Installed;
@@ -86,15 +86,15 @@ class ForeignDataTests {
 		this.messages.drop();
 		this.messages.insertMany(List.of(new Document("t", "v1 births born"), new Document("text", "a customer")));
 		List<Document> before = contents(this.messages);
-		try (Warnings warnings = new Warnings();
+		try (RecordedLog log = new RecordedLog("io.quorumlock");
 				QuorumLockManager ann = connect("ann");
 				QuorumLockManager bob = connect("bob")) {
 			Lease held = ann.acquire(JOB);
 			CompletableFuture<Lease> waiting = bob.acquireAsync(JOB).toCompletableFuture();
-			Await.until("both have warned", warnings::lines, (lines) -> lines.size() >= 2);
+			Await.until("both have warned", log::warnings, (lines) -> lines.size() >= 2);
 			held.close();
 			waiting.join().close();
-			assertThat(warnings.lines()).hasSize(2)
+			assertThat(log.warnings()).hasSize(2)
 				.allSatisfy((line) -> assertThat(line).contains("'lock_records_messages'", "lock.mongodb.collection"));
 		}
 		assertThat(contents(this.messages)).isEqualTo(before);

@@ -8,8 +8,8 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.records.node.RecordLocks;
 import io.quorumlock.records.node.RecordStoreException;
-import io.quorumlock.records.testing.Warnings;
 import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.MongoShardedCluster;
 import io.quorumlock.testkit.TestTimeouts;
@@ -43,13 +43,13 @@ class ImitationTests {
 	void singleServerStillGrantsLocksAfterOneWarning() throws Exception {
 		try (MongoServer server = MongoServer.start();
 				FieldHidingProxy imitation = new FieldHidingProxy(server.port(), "topologyVersion");
-				Warnings warnings = new Warnings()) {
+				RecordedLog log = new RecordedLog("io.quorumlock")) {
 			try (MongoRecords real = Stores.opened(server.uri(), "real");
 					MongoRecords imitated = Stores.opened(imitation.uri(), "imitated")) {
 				real.open();
 				imitated.open();
 			}
-			assertThat(warnings.lines()).singleElement().asString().contains("lacks 'topologyVersion'");
+			assertThat(log.warnings()).singleElement().asString().contains("lacks 'topologyVersion'");
 			try (QuorumLockManager holder = connect(imitation, "holder");
 					QuorumLockManager rival = connect(imitation, "rival")) {
 				LeaseRequest job = LeaseRequest.of("job");

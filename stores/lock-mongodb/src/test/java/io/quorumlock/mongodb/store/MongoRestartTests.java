@@ -7,8 +7,8 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.records.node.RecordLocks;
 import io.quorumlock.records.testing.ShortProcesses;
-import io.quorumlock.records.testing.Warnings;
 import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.junit.Installed;
@@ -40,7 +40,7 @@ class MongoRestartTests {
 		try (MongoServer server = MongoServer.start();
 				QuorumLockManager manager = RecordLocks.connect("mongodb", Stores.of(server.uri(), "shop"),
 						PatientSettings.of("shop", "ann", 1), RecordNodeSettings.defaults());
-				Warnings warnings = new Warnings();
+				RecordedLog log = new RecordedLog("io.quorumlock");
 				Lease held = manager.acquire(LeaseRequest.of("job"))) {
 			server.restart();
 			Await.sparinglyUntil("a lock is granted again",
@@ -49,7 +49,7 @@ class MongoRestartTests {
 						.toCompletableFuture()
 						.join());
 			held.ensureHeld();
-			assertThat(warnings.lines()).noneMatch((line) -> line.contains("[stack trace]"))
+			assertThat(log.warnings()).noneMatch((line) -> line.contains("[stack trace]"))
 				.filteredOn((line) -> line.contains("is unavailable"))
 				.hasSizeLessThanOrEqualTo(1);
 		}
