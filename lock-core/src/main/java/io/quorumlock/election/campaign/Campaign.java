@@ -243,9 +243,7 @@ final class Campaign {
 	CompletableFuture<Void> stop() {
 		boolean accepted = this.context.later(() -> {
 			// Completes the future even if a listener never returns
-			this.context.engine()
-				.timers()
-				.schedule(this.context.settings().drainTimeout().plus(RELEASE_TIMEOUT).toNanos(),
+			this.context.schedule(this.context.settings().drainTimeout().plus(RELEASE_TIMEOUT).toNanos(),
 						() -> this.context.complete(() -> this.stopped.complete(null)));
 			shut(TermLifecycle::allowRelease);
 		});

@@ -114,7 +114,7 @@ final class Candidates {
 	// subscription may not be ready, and answers would be missed
 	private void ask() {
 		announce(true);
-		this.context.engine().timers().schedule(this.context.settings().retryInterval().toNanos(), () -> {
+		this.context.schedule(this.context.settings().retryInterval().toNanos(), () -> {
 			this.asking &= now() - this.askingUntil < 0;
 			if (this.asking) {
 				ask();
@@ -123,7 +123,7 @@ final class Candidates {
 	}
 
 	private void repeat() {
-		this.context.engine().timers().schedule(PRESENCE_NANOS, () -> {
+		this.context.schedule(PRESENCE_NANOS, () -> {
 			repeat();
 			announce();
 		});
@@ -151,9 +151,7 @@ final class Candidates {
 			announce();
 			// Answers once more later, because the sender's subscription may not be ready
 			// yet, or it may ask again in the meantime
-			this.answer = this.context.engine()
-				.timers()
-				.schedule(this.context.settings().retryInterval().toNanos(), this::answerAgain);
+			this.answer = this.context.schedule(this.context.settings().retryInterval().toNanos(), this::answerAgain);
 		}
 	}
 
@@ -179,7 +177,7 @@ final class Candidates {
 	}
 
 	private long now() {
-		return this.context.engine().ticker().nanos();
+		return this.context.nanos();
 	}
 
 	private Candidate self() {

@@ -32,7 +32,7 @@ final class FirstAttempt {
 	}
 
 	void begin() {
-		this.pending.compareAndSet(null, new Pending(now() + LIMIT.toNanos()));
+		this.pending.compareAndSet(null, new Pending(this.context.nanos() + LIMIT.toNanos()));
 	}
 
 	void end() {
@@ -58,19 +58,15 @@ final class FirstAttempt {
 			return null;
 		}
 		if (attempt.awaited.compareAndSet(false, true)) {
-			long left = attempt.deadline - now();
+			long left = attempt.deadline - this.context.nanos();
 			if (left <= 0
-					|| !this.context.later(() -> this.context.engine().timers().schedule(left, () -> end(attempt)))) {
+					|| !this.context.later(() -> this.context.schedule(left, () -> end(attempt)))) {
 				end(attempt);
 			}
 		}
 		// Either this thread sees that the attempt has ended, or the thread that ends it
 		// sees that somebody waits
 		return (this.pending.get() == attempt) ? attempt.outcome : null;
-	}
-
-	private long now() {
-		return this.context.engine().ticker().nanos();
 	}
 
 	/** One attempt. It costs a timer and a callback only if somebody waits for it. */

@@ -147,7 +147,7 @@ final class LeaderExpiryDetector {
 	}
 
 	private long now() {
-		return this.context.engine().ticker().nanos();
+		return this.context.nanos();
 	}
 
 }

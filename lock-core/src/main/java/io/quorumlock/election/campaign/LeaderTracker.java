@@ -95,7 +95,7 @@ final class LeaderTracker {
 	 */
 	private boolean mayStillBeNamed() {
 		Duration longest = this.context.leaseTime().plus(this.context.settings().retryInterval().multipliedBy(3));
-		return this.context.engine().ticker().nanos() - this.leftAt < longest.toNanos();
+		return this.context.nanos() - this.leftAt < longest.toNanos();
 	}
 
 	void saw(@Nullable LockClaim holder) {
@@ -135,7 +135,7 @@ final class LeaderTracker {
 		this.present = null;
 		if (planned) {
 			this.gaveUp = true;
-			this.leftAt = this.context.engine().ticker().nanos();
+			this.leftAt = this.context.nanos();
 		}
 		return true;
 	}

@@ -47,7 +47,7 @@ final class PreemptionCheck {
 			return;
 		}
 		Duration interval = this.context.settings().retryInterval();
-		this.next = this.context.engine().timers().schedule(interval.toNanos(), this::check);
+		this.next = this.context.schedule(interval.toNanos(), this::check);
 	}
 
 }

@@ -114,7 +114,7 @@ final class RoleAcquirer {
 
 	/** Starts the campaign, after giving better candidates time to try first. */
 	void start() {
-		this.activeAt = this.context.engine().ticker().nanos();
+		this.activeAt = this.context.nanos();
 		long nanos = this.standBackNanos.getAsLong();
 		if (nanos == 0) {
 			tick();
@@ -142,7 +142,7 @@ final class RoleAcquirer {
 	 * may call this.
 	 */
 	boolean isAlive() {
-		long still = this.context.engine().ticker().nanos() - this.activeAt;
+		long still = this.context.nanos() - this.activeAt;
 		return still < retryInterval().multipliedBy(5).plus(LIVENESS).toNanos();
 	}
 
@@ -171,7 +171,7 @@ final class RoleAcquirer {
 	 */
 	void coolDown(Duration duration, Runnable over) {
 		to(LeadershipState.COOLDOWN, duration.toMillis() + " ms");
-		this.cooldown = this.context.engine().timers().schedule(duration.toNanos(), () -> {
+		this.cooldown = this.context.schedule(duration.toNanos(), () -> {
 			to(LeadershipState.STANDBY, "cooled down");
 			over.run();
 		});
@@ -192,7 +192,7 @@ final class RoleAcquirer {
 		schedule((long) (interval.toNanos() * share), this::tick);
 		LeadershipState state = this.transitions.state();
 		if (state != LeadershipState.RELEASING && state != LeadershipState.LOST) {
-			this.activeAt = this.context.engine().ticker().nanos();
+			this.activeAt = this.context.nanos();
 		}
 		if (state == LeadershipState.STANDBY || state == LeadershipState.COOLDOWN) {
 			queryLeader();
@@ -245,7 +245,7 @@ final class RoleAcquirer {
 
 	private void schedule(long nanos, Runnable task) {
 		cancelNext();
-		this.next = this.stopped ? null : this.context.engine().timers().schedule(nanos, task);
+		this.next = this.stopped ? null : this.context.schedule(nanos, task);
 	}
 
 	private void cancelNext() {

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 
 import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.time.Timers;
 
 /**
  * What a campaign shares with its terms: the role, its settings, the engine that talks to
@@ -21,6 +22,15 @@ public record RoleContext(String role, LockEngine engine, RoleSettings settings,
 	/** Returns how long the leader's lease lasts without a renewal. */
 	public Duration leaseTime() {
 		return Objects.requireNonNullElse(this.settings.leaseTime(), this.engine.settings().leaseTime());
+	}
+
+	/** Returns the time on the monotonic clock. */
+	public long nanos() {
+		return this.engine.ticker().nanos();
+	}
+
+	public Timers.Timer schedule(long delayNanos, Runnable task) {
+		return this.engine.timers().schedule(delayNanos, task);
 	}
 
 	/**

@@ -94,7 +94,7 @@ public final class TermLifecycle {
 		this.gate = context.gates()
 			.create(lease, context.engine()::callBack, () -> context.later(this::releaseIfDrained));
 		this.log = new TermLog(context.role(), this.gate.number(), context.self());
-		this.begunAt = context.engine().ticker().nanos();
+		this.begunAt = context.nanos();
 		this.preparation = new TermPreparation(context, this.gate);
 		this.renewals = new LeaseRiskDetector(context.engine(), lease, context.leaseTime(), this::riskChanged,
 				this::logOverdue);
@@ -111,7 +111,7 @@ public final class TermLifecycle {
 
 	/** Returns the time since the role was granted. */
 	public Duration led() {
-		return Duration.ofNanos(this.context.engine().ticker().nanos() - this.begunAt);
+		return Duration.ofNanos(this.context.nanos() - this.begunAt);
 	}
 
 	/**
@@ -257,9 +257,7 @@ public final class TermLifecycle {
 
 	private void drain(StepDownPlan plan) {
 		this.plan = plan;
-		this.context.engine()
-			.timers()
-			.schedule(this.preparation.remainderOf(plan.drainTimeout()).toNanos(), () -> drainedTooLong(plan));
+		this.context.schedule(this.preparation.remainderOf(plan.drainTimeout()).toNanos(), () -> drainedTooLong(plan));
 		releaseIfDrained();
 	}
 
@@ -309,7 +307,7 @@ public final class TermLifecycle {
 		this.waitingForWork = this.stopping;
 		if (!this.waitingForWork) {
 			this.gate.lease().release();
-			this.context.engine().timers().schedule(this.context.leaseTime().toNanos(), this::vacate);
+			this.context.schedule(this.context.leaseTime().toNanos(), this::vacate);
 		}
 		this.listener.expires(this.gate.number());
 		// No other instance can lead before the lease has expired
@@ -339,7 +337,7 @@ public final class TermLifecycle {
 		if (this.context.engine()
 			.handOver(this.gate.lease(), successor, timeout,
 					() -> this.listener.reserved(this.gate.number(), successor))) {
-			this.context.engine().timers().schedule(timeout.toNanos(), () -> {
+			this.context.schedule(timeout.toNanos(), () -> {
 				// This has no effect if the successor has taken the role
 				vacate();
 				this.listener.reservationEnded(this.gate.number(), successor);

@@ -41,7 +41,7 @@ final class TermPreparation {
 		}
 		this.waiting.add(next);
 		if (this.begunAt == null) {
-			this.begunAt = now();
+			this.begunAt = this.context.nanos();
 			CompletableFuture<?> unused = CompletableFuture
 				.allOf(this.context.preparations()
 					.stream()
@@ -50,7 +50,7 @@ final class TermPreparation {
 				.whenComplete((done, failure) -> this.context.later(this::finished));
 		}
 		// The last eighth is kept for the event listeners and the other work of the role
-		this.context.engine().timers().schedule(drainTimeout.toNanos() / 8 * 7, this::endWait);
+		this.context.schedule(drainTimeout.toNanos() / 8 * 7, this::endWait);
 	}
 
 	/** Returns what the preparations have left of a drain timeout. */
@@ -58,13 +58,13 @@ final class TermPreparation {
 		if (this.begunAt == null) {
 			return drainTimeout;
 		}
-		long until = (this.finishedAt != null) ? this.finishedAt : now();
+		long until = (this.finishedAt != null) ? this.finishedAt : this.context.nanos();
 		Duration remainder = drainTimeout.minusNanos(until - this.begunAt);
 		return remainder.isNegative() ? Duration.ZERO : remainder;
 	}
 
 	private void finished() {
-		this.finishedAt = now();
+		this.finishedAt = this.context.nanos();
 		endWait();
 	}
 
@@ -72,10 +72,6 @@ final class TermPreparation {
 		this.waitIsOver = true;
 		this.waiting.forEach(Runnable::run);
 		this.waiting.clear();
-	}
-
-	private long now() {
-		return this.context.engine().ticker().nanos();
 	}
 
 }
