@@ -120,7 +120,7 @@ public final class AcquisitionRegistry implements Acquirer {
 		return this.backoff;
 	}
 
-	FreeLockFinder finder() {
+	public FreeLockFinder finder() {
 		return this.finder;
 	}
 

@@ -27,7 +27,7 @@ public final class FreeLockFinder {
 
 	private final Entropy entropy;
 
-	public FreeLockFinder(VotingNodes nodes, QuorumSettings settings, Entropy entropy) {
+	FreeLockFinder(VotingNodes nodes, QuorumSettings settings, Entropy entropy) {
 		this.nodes = nodes;
 		this.settings = settings;
 		this.entropy = entropy;

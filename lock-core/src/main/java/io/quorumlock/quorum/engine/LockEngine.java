@@ -19,7 +19,6 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.AcquisitionRegistry;
-import io.quorumlock.quorum.acquire.FreeLockFinder;
 import io.quorumlock.quorum.acquire.NodeMessages;
 import io.quorumlock.quorum.acquire.OwnerQuery;
 import io.quorumlock.quorum.acquire.OwnerReport;
@@ -126,10 +125,8 @@ public class LockEngine {
 		messages.onWanted(this.groups::notifyHolder);
 		this.acquisitions = new AcquisitionRegistry(this.nodes, this.groups, this.thread, settings, messages,
 				this::nextLeaseNumber, entropy);
-		FreeLockFinder finder = new FreeLockFinder(this.nodes, settings, entropy);
-		this.queues = new LockQueues(this.acquisitions, this.thread, settings, createHandOverPolicy(), this::queryOwner,
-				finder, messages.check());
-		this.readWrite = new ReadWriteLocks(this.queues, finder, createReadWriteRules(), entropy);
+		this.queues = new LockQueues(this.acquisitions, this.thread, settings, createHandOverPolicy(), this::queryOwner, messages.check());
+		this.readWrite = new ReadWriteLocks(this.queues, createReadWriteRules(), entropy);
 		this.shutdown = new EngineShutdown(this.thread, log, this.acquisitions, this.groups, this.rollCall);
 		this.monitor = new LockMonitor(this, this.events, this.queues, this.nodes, this.groups);
 		this.nodes.guard().onRestart(this.groups::renew);

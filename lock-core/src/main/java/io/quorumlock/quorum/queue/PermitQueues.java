@@ -36,17 +36,14 @@ final class PermitQueues {
 
 	private final BiConsumer<LockName, Consumer<OwnerReport>> owners;
 
-	private final FreeLockFinder finder;
-
 	private final Map<PermitQueue.Key, PermitQueue> queues = new ConcurrentHashMap<>();
 
 	/** The lock names that were checked recently, or for which a warning was logged. */
 	private final Set<String> polledAt = new HashSet<>();
 
-	PermitQueues(LockQueues locks, BiConsumer<LockName, Consumer<OwnerReport>> owners, FreeLockFinder finder) {
+	PermitQueues(LockQueues locks, BiConsumer<LockName, Consumer<OwnerReport>> owners) {
 		this.locks = locks;
 		this.owners = owners;
-		this.finder = finder;
 	}
 
 	/**
@@ -104,7 +101,7 @@ final class PermitQueues {
 	}
 
 	FreeLockFinder finder() {
-		return this.finder;
+		return acquisitions().finder();
 	}
 
 	QuorumSettings settings() {

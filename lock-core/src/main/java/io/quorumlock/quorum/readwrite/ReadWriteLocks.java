@@ -40,8 +40,6 @@ public final class ReadWriteLocks {
 
 	private final LockQueues writerQueues;
 
-	private final FreeLockFinder finder;
-
 	private final ReadWriteRules rules;
 
 	private final Entropy entropy;
@@ -65,9 +63,8 @@ public final class ReadWriteLocks {
 	private boolean closed;
 
 	/** Creates read-write locks whose writers follow the rules of the given queues. */
-	public ReadWriteLocks(LockQueues plain, FreeLockFinder finder, ReadWriteRules rules, Entropy entropy) {
+	public ReadWriteLocks(LockQueues plain, ReadWriteRules rules, Entropy entropy) {
 		this.writerQueues = new LockQueues(plain, this::acquireForWriter);
-		this.finder = finder;
 		this.rules = rules;
 		this.entropy = entropy;
 		this.preferredSlot = rules.firstSlot(plain.settings().instanceId());
@@ -202,7 +199,7 @@ public final class ReadWriteLocks {
 	}
 
 	FreeLockFinder finder() {
-		return this.finder;
+		return acquisitions().finder();
 	}
 
 	AcquisitionRegistry acquisitions() {
