@@ -227,7 +227,7 @@ public final class TestLocks implements AutoCloseable {
 	 */
 	public void shareElsewhere(LockName lock) {
 		cause(() -> {
-			this.lockManager.engine().readWrite().requireKind(LeaseRequest.of(lock).withAccess(LockAccess.SHARED));
+			this.lockManager.engine().readWrite().kinds().require(LeaseRequest.of(lock).withAccess(LockAccess.SHARED));
 			leases().stream()
 				.filter((lease) -> lease.lock().equals(lock) && lease.access() != LockAccess.SHARED)
 				.forEach(this::revoke);

@@ -247,7 +247,7 @@ public class LockEngine {
 			requireChoice(request, oneOf);
 		}
 		Duration leaseTime = settings().leaseTime(request);
-		this.readWrite.requireKind(request);
+		this.readWrite.kinds().require(request);
 		QueuedCaller caller = new QueuedCaller(request, List.copyOf(oneOf), leaseTime, requireWait(wait), result,
 				ticker(), this.events);
 		return (request.access() == LockAccess.PLAIN) ? this.queues.enter(caller) : this.readWrite.enter(caller);

@@ -55,6 +55,8 @@ final class PermitQueue {
 
 	private final PermitQueues queues;
 
+	private final LockQueues locks;
+
 	private final List<Permit> permits;
 
 	private final SearchingCallers callers;
@@ -90,12 +92,13 @@ final class PermitQueue {
 	/** Whether only a survey was lost, so that passing callers stay during the pause. */
 	private boolean surveyLost;
 
-	PermitQueue(Key key, PermitQueues queues) {
+	PermitQueue(Key key, PermitQueues queues, LockQueues locks) {
 		this.key = key;
 		this.queues = queues;
+		this.locks = locks;
 		this.permits = IntStream.rangeClosed(1, key.permits()).mapToObj(Permit::new).toList();
-		this.callers = new SearchingCallers(queues.thread(), queues.policy(), queues.settings(), this::expired);
-		this.createdAt = queues.thread().nanos();
+		this.callers = new SearchingCallers(locks.thread(), locks.policy(), locks.settings(), this::expired);
+		this.createdAt = locks.thread().nanos();
 	}
 
 	void enter(QueuedCaller caller) {
@@ -115,7 +118,7 @@ final class PermitQueue {
 		for (QueuedCaller caller : overdue) {
 			// If the caller never found all permits taken, the store was too slow
 			if (this.failure == null && this.fullAt < arrival(caller)) {
-				caller.refuse(this.queues.finder().timedOut());
+				caller.refuse(this.locks.finder().timedOut());
 			}
 			else {
 				refuse(caller);
@@ -178,7 +181,7 @@ final class PermitQueue {
 		}
 		this.surveying = true;
 		long askedAt = now();
-		this.queues.finder()
+		this.locks.finder()
 			.find(asked.stream().map(Permit::lock).toList(), (free) -> surveyed(asked, askedAt, free),
 					this::surveyFailed);
 	}
@@ -205,7 +208,7 @@ final class PermitQueue {
 		this.surveying = false;
 		unavailable(result);
 		// A try repeats a lost request by itself, but this queue must repeat a survey
-		this.surveyLost = !this.queues.settings().storeTimeout().isZero()
+		this.surveyLost = !this.locks.settings().storeTimeout().isZero()
 				&& result instanceof AcquireResult.Unavailable unavailable
 				&& unavailable.votes().stream().anyMatch((vote) -> vote.vote() == Vote.UNREACHABLE);
 		advance();
@@ -225,8 +228,8 @@ final class PermitQueue {
 		// Perhaps only this permit fails, and another guess would pick it again
 		this.crowded = true;
 		if (this.pause == null) {
-			long nanos = this.queues.settings().retry().intervalNanos(++this.pauses);
-			this.pause = this.queues.thread().schedule(nanos, () -> {
+			long nanos = this.locks.settings().retry().intervalNanos(++this.pauses);
+			this.pause = this.locks.thread().schedule(nanos, () -> {
 				this.pause = null;
 				advance();
 			});
@@ -278,7 +281,7 @@ final class PermitQueue {
 	}
 
 	private long now() {
-		return this.queues.thread().nanos() - this.createdAt;
+		return this.locks.thread().nanos() - this.createdAt;
 	}
 
 	private long arrival(QueuedCaller caller) {
@@ -349,9 +352,9 @@ final class PermitQueue {
 		void ask(long waitNanos) {
 			this.state = (waitNanos > 0) ? State.WAITING : State.TRYING;
 			long request = ++this.requests;
-			int tokens = PermitQueue.this.queues.policy()
+			int tokens = PermitQueue.this.locks.policy()
 				.tokensOfPermit(PermitQueue.this.callers.size() + count(State.HELD));
-			Runnable cancellation = PermitQueue.this.queues.acquisitions()
+			Runnable cancellation = PermitQueue.this.locks.acquisitions()
 				.acquire(
 						new QuorumRequest(lock(), PermitQueue.this.key.leaseTime(), Duration.ofNanos(waitNanos),
 								this.highestToken, tokens, Waiting.QUEUED, PermitQueue.this.key.oneOf()),
@@ -388,7 +391,7 @@ final class PermitQueue {
 		private void handTo(QueuedCaller caller, QuorumLease lease, long token) {
 			CallerLease begun = new CallerLease(lease, token, caller.request(), this, caller.holder());
 			this.holder = begun;
-			foundTaken(new LockClaim(PermitQueue.this.queues.settings().instanceId(), token));
+			foundTaken(new LockClaim(PermitQueue.this.locks.instanceId(), token));
 			lease.begin(begun);
 			caller.tell(new AcquireResult.Acquired(begun));
 		}
@@ -421,12 +424,12 @@ final class PermitQueue {
 
 		@Override
 		public void ended(CallerLease ended) {
-			PermitQueue.this.queues.thread().run(() -> pass(ended), () -> ended.lease().release(ended.keptNanos()));
+			PermitQueue.this.locks.thread().run(() -> pass(ended), () -> ended.lease().release(ended.keptNanos()));
 		}
 
 		/** Hands off or releases the lease that its holder has ended. */
 		private void pass(CallerLease ended) {
-			HandOverPolicy policy = PermitQueue.this.queues.policy();
+			HandOverPolicy policy = PermitQueue.this.locks.policy();
 			boolean mayStay = ended == this.holder && policy.mayHandOffPermit(ended, now() - this.grantedAt);
 			QueuedCaller next = mayStay ? PermitQueue.this.callers.takeFirst() : null;
 			if (next != null) {
@@ -443,7 +446,7 @@ final class PermitQueue {
 
 		@Override
 		public void lost(CallerLease lost) {
-			PermitQueue.this.queues.thread().run(() -> vacate(lost));
+			PermitQueue.this.locks.thread().run(() -> vacate(lost));
 		}
 
 		private void vacate(CallerLease former) {

@@ -11,13 +11,9 @@ import java.util.stream.Stream;
 
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
-import io.quorumlock.quorum.acquire.AcquisitionRegistry;
-import io.quorumlock.quorum.acquire.FreeLockFinder;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.status.LockClaim;
 import io.quorumlock.status.LockStatus;
-import io.quorumlock.time.EngineThread;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,16 +48,16 @@ final class PermitQueues {
 	Runnable enter(QueuedCaller caller) {
 		PermitQueue.Key key = new PermitQueue.Key(caller.request().lock(), caller.oneOf(), caller.request().permits(),
 				caller.leaseTime());
-		thread().run(() -> queue(key).enter(caller), () -> caller.refuse(new AcquireResult.Closed()));
+		this.locks.thread().run(() -> queue(key).enter(caller), () -> caller.refuse(new AcquireResult.Closed()));
 		return () -> {
 			if (caller.giveUp()) {
-				thread().run(() -> queue(key).removeThoseWhoLeft());
+				this.locks.thread().run(() -> queue(key).removeThoseWhoLeft());
 			}
 		};
 	}
 
 	private PermitQueue queue(PermitQueue.Key key) {
-		return this.queues.computeIfAbsent(key, (absent) -> new PermitQueue(key, this));
+		return this.queues.computeIfAbsent(key, (absent) -> new PermitQueue(key, this, this.locks));
 	}
 
 	void idle(PermitQueue.Key key, PermitQueue queue) {
@@ -81,7 +77,7 @@ final class PermitQueues {
 		this.owners.accept(lock.permit(key.permits() + 1), (report) -> {
 			LockClaim holder = report.holder();
 			if (holder == null) {
-				thread().schedule(POLL_NANOS, () -> this.polledAt.remove(lock.name()));
+				this.locks.thread().schedule(POLL_NANOS, () -> this.polledAt.remove(lock.name()));
 				return;
 			}
 			logger.atWarn()
@@ -92,28 +88,8 @@ final class PermitQueues {
 		});
 	}
 
-	AcquisitionRegistry acquisitions() {
-		return this.locks.acquisitions();
-	}
-
 	BiConsumer<LockName, Consumer<OwnerReport>> owners() {
 		return this.owners;
-	}
-
-	FreeLockFinder finder() {
-		return acquisitions().finder();
-	}
-
-	QuorumSettings settings() {
-		return this.locks.settings();
-	}
-
-	EngineThread thread() {
-		return this.locks.thread();
-	}
-
-	HandOverPolicy policy() {
-		return this.locks.policy();
 	}
 
 	Stream<LockStatus> status() {

@@ -37,7 +37,7 @@ public final class LockKinds {
 	 * Checks that a request fits the kind of its name.
 	 * @throws IllegalStateException if it does not
 	 */
-	void require(LeaseRequest request) {
+	public void require(LeaseRequest request) {
 		boolean requested = request.access() != LockAccess.PLAIN;
 		Boolean known = this.readWrite.get(request.lock().name());
 		if (known != null && known != requested) {

@@ -76,14 +76,6 @@ public final class ReadWriteLocks {
 	}
 
 	/**
-	 * Checks that a request of any access fits the way in which its name is used.
-	 * @throws IllegalStateException if it does not
-	 */
-	public void requireKind(LeaseRequest request) {
-		this.kinds.require(request);
-	}
-
-	/**
 	 * Checks that the calling thread is not about to wait for its own shared lease.
 	 * @throws IllegalStateException if it is
 	 */
@@ -199,7 +191,7 @@ public final class ReadWriteLocks {
 	}
 
 	FreeLockFinder finder() {
-		return acquisitions().finder();
+		return this.writerQueues.finder();
 	}
 
 	AcquisitionRegistry acquisitions() {
