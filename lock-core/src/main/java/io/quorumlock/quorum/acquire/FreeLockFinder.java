@@ -40,7 +40,7 @@ public final class FreeLockFinder {
 	 * @param failed receives the refusal if too few nodes vote
 	 */
 	public void find(List<LockName> locks, Consumer<List<FreeLock>> found, Consumer<AcquireResult> failed) {
-		new FreeLockQuery(this.nodes, this.settings, locks).start((free) -> found.accept(shuffle(free)), failed);
+		survey(locks, (survey) -> found.accept(survey.free()), failed);
 	}
 
 	/**

@@ -60,9 +60,7 @@ final class FreeLockQuery {
 	private void ask(int node, QuorumWait wait, NodeResultCollector<Answer> poll) {
 		int names = this.candidates.stream().mapToInt((candidate) -> candidate.names.size()).sum();
 		CombinedAnswer whole = new CombinedAnswer(names, (answer, ignored) -> {
-			if (answer instanceof Answer.Quarantined quarantined) {
-				this.nodes.guard().refusedBy(node, quarantined.incarnation());
-			}
+			this.nodes.guard().noteQuarantine(node, answer);
 			poll.add(node, answer);
 		});
 		int position = 0;

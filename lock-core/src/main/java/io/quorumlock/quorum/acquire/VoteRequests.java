@@ -46,9 +46,7 @@ final class VoteRequests {
 		if (answer instanceof Answer.NoSession) {
 			group.sessions().gone(node, session);
 		}
-		if (answer instanceof Answer.Quarantined quarantined) {
-			group.nodes().guard().refusedBy(node, quarantined.incarnation());
-		}
+		group.nodes().guard().noteQuarantine(node, answer);
 		if (answer instanceof Answer.Ahead ahead) {
 			long micros = group.thread().ticker().wallMicros() - ahead.nodeMicros();
 			group.events()

@@ -116,14 +116,7 @@ public final class VoterSet {
 
 	/** Returns the number of votes whose sessions are still valid. */
 	public int backers() {
-		int backers = 0;
-		for (int bit = 0; this.nodes >> bit != 0; bit++) {
-			Moment each = includes(bit) ? deadline(bit) : null;
-			if (each != null && each.isAhead(this.ticker)) {
-				backers++;
-			}
-		}
-		return backers;
+		return (int) deadlines().stream().filter((each) -> each.isAhead(this.ticker)).count();
 	}
 
 	boolean isEmpty() {
@@ -161,14 +154,20 @@ public final class VoterSet {
 	}
 
 	private @Nullable Moment compute() {
+		return this.group.deadline(deadlines());
+	}
+
+	/** Returns the deadlines of the confirmed sessions under which the nodes voted. */
+	private List<Moment> deadlines() {
 		List<Moment> deadlines = new ArrayList<>();
 		for (int bit = 0; this.nodes >> bit != 0; bit++) {
-			Moment each = includes(bit) ? deadline(bit) : null;
+			Session session = includes(bit) ? session(bit) : null;
+			Moment each = (session != null) ? session.deadline() : null;
 			if (each != null) {
 				deadlines.add(each);
 			}
 		}
-		return this.group.deadline(deadlines);
+		return deadlines;
 	}
 
 	private boolean endsWithShortenedSession() {
@@ -180,11 +179,6 @@ public final class VoterSet {
 			}
 		}
 		return false;
-	}
-
-	private @Nullable Moment deadline(int bit) {
-		Session session = session(bit);
-		return (session != null) ? session.deadline() : null;
 	}
 
 	private @Nullable Session session(int bit) {

@@ -53,15 +53,17 @@ public final class ReadWriteLockView {
 		HeldLock gate = byName.get(ReadWriteLockNames.gate(lock));
 		List<HeldLock> readers = readers(gate,
 				ReadWriteLockNames.readerSlots(lock).stream().map(byName::get).filter(Objects::nonNull).toList(),
-				(held) -> new LockClaim(held.holder(), held.token().value()));
+				ReadWriteLockView::claim);
 		int sharedOn = readers.stream().mapToInt(HeldLock::nodes).max().orElse(0);
 		boolean isShared = sharedOn > ((itself != null) ? itself.nodes() : 0);
 		// Without a holder, the writer at the gate is what keeps others out
 		HeldLock shown = isShared ? readers.get(0) : (itself != null) ? itself : (gate != null) ? gate : parts.get(0);
 		return new HeldLock(lock, shown.holder(), shown.token(), shown.remaining(), isShared ? sharedOn : shown.nodes(),
-				waiting(parts),
-				isShared ? readers.stream().map((slot) -> new LockClaim(slot.holder(), slot.token().value())).toList()
-						: List.of());
+				waiting(parts), isShared ? readers.stream().map(ReadWriteLockView::claim).toList() : List.of());
+	}
+
+	private static LockClaim claim(HeldLock held) {
+		return new LockClaim(held.holder(), held.token().value());
 	}
 
 	/** Returns each instance that waits at any part once, with its earliest request. */
