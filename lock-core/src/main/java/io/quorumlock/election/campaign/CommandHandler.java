@@ -43,7 +43,7 @@ record CommandHandler(RoleContext context, RoleChannel channel, LeaderTracker le
 		String successor = request.successor();
 		boolean possible = successor == null || this.candidates.include(successor);
 		if (current != null && current.gate().number() == request.term() && possible) {
-			current.stepDown(plan(request.successor(), request.cooldown(), request.drainTimeout()));
+			current.stepDown(plan(request));
 		}
 	}
 
@@ -90,12 +90,11 @@ record CommandHandler(RoleContext context, RoleChannel channel, LeaderTracker le
 		return this.leaders.leader().map((leader) -> new LockClaim(leader.instanceId(), leader.term())).orElse(null);
 	}
 
-	private StepDownPlan plan(@Nullable String successor, @Nullable Duration cooldown,
-			@Nullable Duration drainTimeout) {
+	private StepDownPlan plan(RoleMessage.StepDownRequested request) {
 		RoleSettings settings = this.context.settings();
-		return new StepDownPlan(RevokeCause.STEP_DOWN, successor,
-				Objects.requireNonNullElse(cooldown, settings.cooldown()),
-				Objects.requireNonNullElse(drainTimeout, settings.drainTimeout()), false);
+		return new StepDownPlan(RevokeCause.STEP_DOWN, request.successor(),
+				Objects.requireNonNullElse(request.cooldown(), settings.cooldown()),
+				Objects.requireNonNullElse(request.drainTimeout(), settings.drainTimeout()), false);
 	}
 
 }

@@ -1,8 +1,7 @@
 package io.quorumlock.election.term;
 
 import java.time.Instant;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.election.LeadershipState;
@@ -16,9 +15,7 @@ public final class Transitions {
 
 	private static final int KEPT = 20;
 
-	private final Deque<Transition> recent = new ArrayDeque<>();
-
-	private volatile List<Transition> published = List.of();
+	private volatile List<Transition> recent = List.of();
 
 	private volatile LeadershipState state = LeadershipState.STANDBY;
 
@@ -28,7 +25,7 @@ public final class Transitions {
 
 	/** Returns the most recent changes, the oldest first. */
 	public List<Transition> recent() {
-		return this.published;
+		return this.recent;
 	}
 
 	/** Changes the state. The term is 0 if this instance has none. */
@@ -38,11 +35,9 @@ public final class Transitions {
 		// A follower's attempts are not recorded, as they would displace all other
 		// entries
 		if (term > 0 || (next != LeadershipState.ACQUIRING && before != LeadershipState.ACQUIRING)) {
-			this.recent.add(new Transition(at, before, next, term, reason));
-			if (this.recent.size() > KEPT) {
-				this.recent.remove();
-			}
-			this.published = List.copyOf(this.recent);
+			List<Transition> all = new ArrayList<>(this.recent);
+			all.add(new Transition(at, before, next, term, reason));
+			this.recent = List.copyOf(all.subList(Math.max(0, all.size() - KEPT), all.size()));
 		}
 	}
 

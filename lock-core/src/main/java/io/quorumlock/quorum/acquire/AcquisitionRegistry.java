@@ -58,15 +58,15 @@ public final class AcquisitionRegistry implements Acquirer {
 
 	private boolean closed;
 
-	public AcquisitionRegistry(VotingNodes nodes, LeaseGroups groups, EngineThread thread, QuorumSettings settings,
-			NodeMessages messages, LongSupplier leaseNumbers, Entropy entropy) {
+	public AcquisitionRegistry(VotingNodes nodes, LeaseGroups groups, QuorumSettings settings, NodeMessages messages,
+			LongSupplier leaseNumbers, Entropy entropy) {
 		this.nodes = nodes;
 		this.groups = groups;
-		this.thread = thread;
+		this.thread = nodes.thread();
 		this.settings = settings;
 		this.messages = messages;
 		this.leaseNumbers = leaseNumbers;
-		this.tokens = new TokenClock(thread.ticker());
+		this.tokens = new TokenClock(this.thread.ticker());
 		this.backoff = new Backoff(settings.retry(), entropy);
 		this.finder = new FreeLockFinder(nodes, settings, entropy);
 	}
@@ -106,7 +106,7 @@ public final class AcquisitionRegistry implements Acquirer {
 
 	private void start(Acquisition acquisition, VotingRoundListener votingRounds) {
 		if (!acquisition.isOver()) {
-			this.messages.listen(this.nodes);
+			this.messages.listen();
 			this.underWay.add(acquisition);
 			acquisition.start(this.nodes.mayBeStale(), votingRounds);
 		}

@@ -52,9 +52,9 @@ public final class MessageDeliveryCheck {
 
 	private volatile boolean lost;
 
-	MessageDeliveryCheck(VotingNodes nodes, EngineThread thread, String replyChannel) {
+	MessageDeliveryCheck(VotingNodes nodes, String replyChannel) {
 		this.nodes = nodes;
-		this.thread = thread;
+		this.thread = nodes.thread();
 		this.replyChannel = replyChannel;
 	}
 

@@ -18,6 +18,8 @@ import io.quorumlock.time.EngineThread;
  */
 public final class NodeMessages {
 
+	private final VotingNodes nodes;
+
 	private final EngineThread thread;
 
 	private final String replyChannel;
@@ -42,11 +44,12 @@ public final class NodeMessages {
 	 * @param replyChannel the channel for messages about the leases of this engine.
 	 * Anyone who knows its name can send messages, so the name must be unguessable
 	 */
-	public NodeMessages(VotingNodes nodes, EngineThread thread, String replyChannel, Duration timeout) {
-		this.thread = thread;
+	public NodeMessages(VotingNodes nodes, String replyChannel, Duration timeout) {
+		this.nodes = nodes;
+		this.thread = nodes.thread();
 		this.replyChannel = replyChannel;
 		this.timeoutNanos = timeout.toNanos();
-		this.check = new MessageDeliveryCheck(nodes, thread, replyChannel);
+		this.check = new MessageDeliveryCheck(nodes, replyChannel);
 	}
 
 	/** Returns the check that finds out whether messages arrive. */
@@ -60,13 +63,13 @@ public final class NodeMessages {
 	}
 
 	/** Subscribes to the channels of all nodes. Only the first call has an effect. */
-	public void listen(VotingNodes nodes) {
+	public void listen() {
 		if (!this.listening) {
 			this.listening = true;
-			for (int i = 0; i < nodes.size(); i++) {
+			for (int i = 0; i < this.nodes.size(); i++) {
 				int node = i;
-				nodes.link(i).subscribe(this.replyChannel, (text) -> heard(node, text));
-				nodes.link(i).subscribe(Incarnation.CHANNEL, (text) -> nodes.guard().announced(node, text));
+				this.nodes.link(i).subscribe(this.replyChannel, (text) -> heard(node, text));
+				this.nodes.link(i).subscribe(Incarnation.CHANNEL, (text) -> this.nodes.guard().announced(node, text));
 			}
 		}
 	}

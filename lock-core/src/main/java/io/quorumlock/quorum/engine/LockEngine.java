@@ -116,15 +116,15 @@ public class LockEngine {
 				Math.max(settings.storeTimeout().toNanos(), settings.nodeTimeout().toNanos()));
 		this.nodes.introduce();
 		String replyChannel = entropy.id();
-		NodeMessages messages = new NodeMessages(this.nodes, this.thread, replyChannel, settings.nodeTimeout());
+		NodeMessages messages = new NodeMessages(this.nodes,  replyChannel, settings.nodeTimeout());
 		this.groups = new LeaseGroups((leaseTime) -> createGroup(leaseTime, replyChannel));
 		this.rollCall = new RollCall(this.nodes,
 				new RollCallSettings(settings.restartGuard(), settings.drift(), createRollCallRules()), this.groups,
-				() -> messages.listen(this.nodes), entropy);
+				messages::listen, entropy);
 		this.nodes.guard().useHeartbeats(this.rollCall);
 		messages.onWanted(this.groups::notifyHolder);
-		this.acquisitions = new AcquisitionRegistry(this.nodes, this.groups, this.thread, settings, messages,
-				this::nextLeaseNumber, entropy);
+		this.acquisitions = new AcquisitionRegistry(this.nodes, this.groups, settings, messages, this::nextLeaseNumber,
+				entropy);
 		this.queues = new LockQueues(this.acquisitions, this.thread, settings, createHandOverPolicy(), this::queryOwner, messages.check());
 		this.readWrite = new ReadWriteLocks(this.queues, createReadWriteRules(), entropy);
 		this.shutdown = new EngineShutdown(this.thread, log, this.acquisitions, this.groups, this.rollCall);

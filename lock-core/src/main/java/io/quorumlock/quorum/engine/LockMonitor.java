@@ -103,9 +103,8 @@ public final class LockMonitor {
 	 * thread.
 	 */
 	public CompletableFuture<Optional<Checkpoint.Saved>> queryValue(LockName lock, String key) {
-		return QuorumCheckpoint.query(lock,
-				new Operation.QueryValue(this.engine.settings().fullNames(lock).get(0), key), this.nodes,
-				this.engine.thread());
+		String name = this.engine.settings().fullNames(lock).get(0);
+		return QuorumCheckpoint.query(lock, new Operation.QueryValue(name, key), this.nodes);
 	}
 
 	/**
