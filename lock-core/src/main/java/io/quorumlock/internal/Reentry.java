@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Reentry {
 
 	/** The caller holds none of the keys. */
-	public static final Reentry NONE = new Reentry(UnlockedLease.INSTANCE.lock(), List.of(), List.of());
+	public static final Reentry NONE = new Reentry(UnlockedLease.INSTANCE.lock(), List.of(), List.of(), null);
 
 	private final LockName lock;
 
@@ -40,10 +40,6 @@ public final class Reentry {
 
 	/** Decides who leaves the joined leases if a grant and a cancellation coincide. */
 	private final AtomicBoolean settled = new AtomicBoolean();
-
-	private Reentry(LockName lock, List<SharedLease> joined, List<String> missing) {
-		this(lock, joined, missing, null);
-	}
 
 	private Reentry(LockName lock, List<SharedLease> joined, List<String> missing, @Nullable Lease obstacle) {
 		this.obstacle = obstacle;
@@ -61,7 +57,7 @@ public final class Reentry {
 		for (int i = held.size() - 1; i >= 0; i--) {
 			for (SharedLease part : held.get(i).parts()) {
 				if (part.covers(source, lock) && part.join()) {
-					return new Reentry(lock, List.of(part), List.of());
+					return new Reentry(lock, List.of(part), List.of(), null);
 				}
 			}
 		}
@@ -103,7 +99,7 @@ public final class Reentry {
 		if (additional != null) {
 			keys.add(additional);
 		}
-		return new Reentry(new LockName(lock.name(), keys, lock.scope()), joined, missing);
+		return new Reentry(new LockName(lock.name(), keys, lock.scope()), joined, missing, null);
 	}
 
 	/** Returns a lease of the caller that covers the lock with a weaker access. */

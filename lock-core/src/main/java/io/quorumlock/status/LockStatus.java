@@ -27,11 +27,6 @@ public record LockStatus(LockName lock, @Nullable Holding holding, int waiting) 
 	public record Holding(FencingToken token, String holder, Duration held, Duration remaining, boolean wantedElsewhere,
 			LockAccess access, int holders) {
 
-		/** Creates the details of a plain lock. */
-		public Holding(FencingToken token, String holder, Duration held, Duration remaining, boolean wantedElsewhere) {
-			this(token, holder, held, remaining, wantedElsewhere, LockAccess.PLAIN, 1);
-		}
-
 		/** Returns a copy with another number of holders. */
 		public Holding withHolders(int count) {
 			return new Holding(this.token, this.holder, this.held, this.remaining, this.wantedElsewhere, this.access,
