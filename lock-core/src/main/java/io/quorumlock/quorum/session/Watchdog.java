@@ -29,7 +29,7 @@ public final class Watchdog {
 
 	private final Consumer<Duration> late;
 
-	private final Map<Watched, Alarm> entries = new ConcurrentHashMap<>();
+	private final Map<NodeSession, Alarm> entries = new ConcurrentHashMap<>();
 
 	/** The latest recorded delay. */
 	private volatile long lateNanos;
@@ -47,39 +47,39 @@ public final class Watchdog {
 		return this.entries.size();
 	}
 
-	void wakeAfter(long delayNanos, Watched watched) {
+	void wakeAfter(long delayNanos, NodeSession session) {
 		long due = this.ticker.nanos() + delayNanos;
-		Alarm before = this.entries.put(watched,
-				new Alarm(this.timers.schedule(delayNanos, () -> wake(watched, due)), due));
+		Alarm before = this.entries.put(session,
+				new Alarm(this.timers.schedule(delayNanos, () -> wake(session, due)), due));
 		if (before != null) {
 			before.timer().cancel();
 		}
 	}
 
 	/** Brings the next wake-up forward if it would come later than the delay. */
-	void wakeWithin(long delayNanos, Watched watched) {
-		Alarm alarm = this.entries.get(watched);
+	void wakeWithin(long delayNanos, NodeSession session) {
+		Alarm alarm = this.entries.get(session);
 		if (alarm != null && alarm.due() - this.ticker.nanos() > delayNanos) {
-			wakeAfter(delayNanos, watched);
+			wakeAfter(delayNanos, session);
 		}
 	}
 
-	void forget(Watched watched) {
-		Alarm alarm = this.entries.remove(watched);
+	void forget(NodeSession session) {
+		Alarm alarm = this.entries.remove(session);
 		if (alarm != null) {
 			alarm.timer().cancel();
 		}
 	}
 
-	private void wake(Watched watched, long due) {
+	private void wake(NodeSession session, long due) {
 		long late = this.ticker.nanos() - due;
 		if (late >= LATE_NANOS) {
 			noteLate(late);
 			this.late.accept(Duration.ofNanos(late));
 		}
-		wakeAfter(watched.intervalNanos(), watched);
+		wakeAfter(session.intervalNanos(), session);
 		try {
-			watched.wake();
+			session.wake();
 		}
 		catch (RuntimeException ex) {
 			logger.error("The renewal of locks failed unexpectedly, and is tried again at the next interval. "
@@ -117,16 +117,6 @@ public final class Watchdog {
 	}
 
 	private record Alarm(Timers.Timer timer, long due) {
-	}
-
-	/** A session that the watchdog wakes regularly, until it is told to forget it. */
-	interface Watched {
-
-		/** Returns the regular time until the next wake-up. */
-		long intervalNanos();
-
-		void wake();
-
 	}
 
 }
