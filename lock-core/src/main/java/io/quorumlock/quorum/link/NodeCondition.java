@@ -115,12 +115,27 @@ final class NodeCondition {
 			return whyDown();
 		}
 		boolean usuallyInTime = this.latencyNanos <= this.settings.timeout().toNanos();
-		return (usuallyInTime || needed) ? FailureReasons.LATE
-				: FailureReasons.distant(this.settings, this.latencyNanos);
+		return (usuallyInTime || needed) ? "no answer in time" : whyDistant();
+	}
+
+	/** Says that the node may be too far away for the longest node timeout. */
+	private String whyDistant() {
+		// Setting only lock.node-timeout would turn off the waiting for a slow store
+		String advice = this.settings.isPatient()
+				? "if that is normal, raise lock.node-timeout and also set lock.store-timeout"
+				: "raise lock.node-timeout if that is normal";
+		return "no answer within " + this.settings.timeout().toMillis() + " ms, and its last one took "
+				+ TimeUnit.NANOSECONDS.toMillis(this.latencyNanos) + " ms: " + advice;
+	}
+
+	/** Says that the node has been silent for the store timeout. */
+	String whySilent() {
+		return "no answer for " + this.settings.storeTimeout().toMillis()
+				+ " ms, which is lock.store-timeout; check the store and the network";
 	}
 
 	String whyDown() {
-		return Objects.requireNonNullElseGet(this.failureDetector.error(), () -> FailureReasons.silent(this.settings));
+		return Objects.requireNonNullElseGet(this.failureDetector.error(), this::whySilent);
 	}
 
 	String whySpared() {
