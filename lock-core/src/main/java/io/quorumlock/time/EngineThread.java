@@ -10,36 +10,12 @@ import org.slf4j.LoggerFactory;
  * Gives access to the engine thread, to the clocks, and to the executor for the
  * application's callbacks. This class is thread-safe.
  *
+ * @param callbacks runs the application's callbacks
  * @see Timers
  */
-public final class EngineThread {
+public record EngineThread(Ticker ticker, Timers timers, Executor callbacks) {
 
 	private static final Logger logger = LoggerFactory.getLogger(EngineThread.class);
-
-	private final Ticker ticker;
-
-	private final Timers timers;
-
-	private final Executor callbacks;
-
-	public EngineThread(Ticker ticker, Timers timers, Executor callbacks) {
-		this.ticker = ticker;
-		this.timers = timers;
-		this.callbacks = callbacks;
-	}
-
-	public Ticker ticker() {
-		return this.ticker;
-	}
-
-	public Timers timers() {
-		return this.timers;
-	}
-
-	/** Returns the executor that runs the application's callbacks. */
-	public Executor callbacks() {
-		return this.callbacks;
-	}
 
 	/** Returns the time on the monotonic clock. */
 	public long nanos() {
