@@ -40,7 +40,7 @@ public final class SharedLease {
 	 */
 	private final List<LossCallback> lossCallbacks = new ArrayList<>(1);
 
-	private boolean watching;
+	private boolean subscribed;
 
 	private boolean lost;
 
@@ -129,8 +129,8 @@ public final class SharedLease {
 		boolean late;
 		synchronized (this.lossCallbacks) {
 			this.lossCallbacks.add(lossCallback);
-			first = !this.watching;
-			this.watching = true;
+			first = !this.subscribed;
+			this.subscribed = true;
 			late = this.lost;
 		}
 		if (first) {

@@ -101,21 +101,21 @@ public class MembershipRules {
 		if (givesUp(heartbeat, turn.record, turn.entry)) {
 			turn.record = turn.record.with(State.GIVEN_UP);
 		}
-		boolean earlyEnds = !votes && isComplete && isBack(turn.record)
+		boolean endsEarly = !votes && isComplete && isBack(turn.record)
 				&& node.nowMillis() - turn.record.calledAt() >= earliestEarlyEndMillis();
-		if (earlyEnds) {
+		if (endsEarly) {
 			turn.record = adopted(turn.record);
 		}
 		Offer offer = Offer.NONE;
 		if (heartbeat.intent() != Intent.STAYS) {
 			turn.record = turn.record.outdated();
 		}
-		else if (handsOut(votesForInstance || earlyEnds)) {
+		else if (handsOut(votesForInstance || endsEarly)) {
 			turn.keepUpToDate(incarnation.protocolFlag());
 			offer = turn.offer(isComplete);
 		}
-		return new Outcome(new MembershipChange(turn.record, turn.remainingEntry(votes || earlyEnds)), enteredAt, offer,
-				earlyEnds, announcements(before, turn.record));
+		return new Outcome(new MembershipChange(turn.record, turn.remainingEntry(votes || endsEarly)), enteredAt, offer,
+				endsEarly, announcements(before, turn.record));
 	}
 
 	private static List<NodeDecision.Message> announcements(MembershipViewRecord before, MembershipViewRecord after) {
@@ -223,9 +223,9 @@ public class MembershipRules {
 	 * What a heartbeat has done to the view.
 	 *
 	 * @param enteredAt see {@link MembershipEntry#enteredAt()}
-	 * @param earlyEnds whether the quarantine ends
+	 * @param endsEarly whether the quarantine ends
 	 */
-	record Outcome(MembershipChange change, long enteredAt, Offer offer, boolean earlyEnds,
+	record Outcome(MembershipChange change, long enteredAt, Offer offer, boolean endsEarly,
 			List<NodeDecision.Message> messages) {
 	}
 

@@ -87,7 +87,7 @@ public class StatusRules {
 		MembershipRules.Outcome outcome = membershipRules().heartbeat(heartbeat, incarnation, isComplete,
 				votesForInstance, node);
 		Incarnation next = incarnation;
-		if (outcome.earlyEnds()) {
+		if (outcome.endsEarly()) {
 			next = withEarlyEnd(incarnation, node);
 		}
 		else if (!protocolFlag.isPresent() && mayFlag(protocolFlag, isDue, hasOthers)) {

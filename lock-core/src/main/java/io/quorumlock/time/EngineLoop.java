@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * <ul>
  * <li>The thread {@code lock-watchdog}. It fires all timers, and it runs the other tasks
  * while there is no inline runner.
- * <li>An <em>inline runner</em>, which is a thread that has called {@link #inlineRunner}
+ * <li>An <em>inline runner</em>, which is a thread that has called {@link #runInline}
  * because it has nothing else to do. The database's worker thread does so between two
  * statements.
  * </ul>
@@ -64,7 +64,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 	/** Whether the watchdog has been asked to take a turn, so that it is asked once. */
 	private final AtomicBoolean watchdogCalled = new AtomicBoolean();
 
-	/** The thread that is inside {@link #inlineRunner}, or {@code null}. */
+	/** The thread that is inside {@link #runInline}, or {@code null}. */
 	private volatile @Nullable Thread inlineRunner;
 
 	/**

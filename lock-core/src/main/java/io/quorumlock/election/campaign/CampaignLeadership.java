@@ -31,7 +31,7 @@ final class CampaignLeadership implements Leadership {
 
 	private final RoleMessageHandler messages;
 
-	private volatile boolean watching;
+	private volatile boolean tracksLeader;
 
 	CampaignLeadership(Campaign campaign) {
 		this.campaign = campaign;
@@ -65,8 +65,8 @@ final class CampaignLeadership implements Leadership {
 
 	@Override
 	public Optional<Leader> leader() {
-		if (!this.watching && !this.campaign.started) {
-			this.watching = true;
+		if (!this.tracksLeader && !this.campaign.started) {
+			this.tracksLeader = true;
 			this.campaign.context.later(this::trackLeader);
 		}
 		return this.campaign.leaders.leader();

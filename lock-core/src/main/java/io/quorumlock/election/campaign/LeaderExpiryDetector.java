@@ -36,7 +36,7 @@ final class LeaderExpiryDetector {
 	/** Whether the store has not yet told this instance who leads. */
 	private boolean isNew = true;
 
-	/** The leader whose lease is watched, if any. */
+	/** The leader whose lease is tracked, if any. */
 	private @Nullable LockClaim holder;
 
 	/** When that lease ends unless it is renewed, by the ticker. */

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * About once per retry interval, it asks the store who leads, and makes an attempt if the
  * role is free. It also makes an attempt when the leader's lease is due to expire, and as
  * soon as a message says that the role is free. If this instance is paused, cooling down
- * or only watching, it asks but never attempts. Used on the engine's thread only, unless
- * a method says otherwise.
+ * or only tracking the leader, it asks but never attempts. Used on the engine's thread
+ * only, unless a method says otherwise.
  */
 final class RoleAcquirer {
 
@@ -130,7 +130,7 @@ final class RoleAcquirer {
 	}
 
 	/**
-	 * Returns when this instance last watched, attempted or led, by the ticker. Any
+	 * Returns when this instance last polled, attempted or led, by the ticker. Any
 	 * thread may call this.
 	 */
 	long activeAt() {

@@ -22,28 +22,28 @@ final class RoleMessageHandler {
 		if (message instanceof RoleMessage.Leads leads) {
 			leads(leads.term());
 		}
-		else if (message instanceof RoleMessage.SteppedDown leaves) {
-			left(leaves.term());
+		else if (message instanceof RoleMessage.SteppedDown steppedDown) {
+			left(steppedDown.term());
 		}
 		else if (message instanceof RoleMessage.Vacant vacant) {
 			if (left(vacant.term())) {
 				this.campaign.acquirer.tryNow(true);
 			}
 		}
-		else if (message instanceof RoleMessage.HandedOver yields) {
-			if (left(yields.term()) && yields.to().equals(this.campaign.context.self())) {
+		else if (message instanceof RoleMessage.HandedOver handedOver) {
+			if (left(handedOver.term()) && handedOver.to().equals(this.campaign.context.self())) {
 				this.campaign.acquirer.tryNow(false);
 			}
 		}
-		else if (message instanceof RoleMessage.CandidateAnnounced stands) {
-			this.campaign.candidates.announced(stands.candidate(), stands.asks());
+		else if (message instanceof RoleMessage.CandidateAnnounced announced) {
+			this.campaign.candidates.announced(announced.candidate(), announced.asks());
 			this.campaign.preemption.check();
 		}
 		else if (message instanceof RoleMessage.Withdraws withdraws) {
 			this.campaign.candidates.withdrew(withdraws.instanceId());
 		}
-		else if (message instanceof RoleMessage.StepDownRequested end) {
-			this.commands.handle(end);
+		else if (message instanceof RoleMessage.StepDownRequested request) {
+			this.commands.handle(request);
 		}
 	}
 

@@ -87,17 +87,17 @@ final class ForcedReleases {
 	}
 
 	private void heard(String text) {
-		ForcedReleaseRequest order = ForcedReleaseRequest.read(text);
-		if (order == null || !order.to().equals(self())) {
+		ForcedReleaseRequest request = ForcedReleaseRequest.read(text);
+		if (request == null || !request.to().equals(self())) {
 			return;
 		}
 		this.groups.leases()
-			.filter((lease) -> isMeant(lease, order.name()) && isHeld(lease, order.token()))
+			.filter((lease) -> isMeant(lease, request.name()) && isHeld(lease, request.token()))
 			.findAny()
 			.ifPresent((lease) -> {
-				this.events.onEvent(new ForcedReleaseRequested(ReadWriteLockNames.whole(lease.lock()), order.token(),
-						order.from(), order.to()));
-				takeAway(lease, order.token());
+				this.events.onEvent(new ForcedReleaseRequested(ReadWriteLockNames.whole(lease.lock()), request.token(),
+						request.from(), request.to()));
+				takeAway(lease, request.token());
 			});
 	}
 

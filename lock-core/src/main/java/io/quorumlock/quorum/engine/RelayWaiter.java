@@ -39,7 +39,7 @@ public final class RelayWaiter implements Waiter {
 	/**
 	 * Whether the timer that wakes all callers is set. Only the engine thread uses it.
 	 */
-	private boolean watching;
+	private boolean hasTimer;
 
 	/** Creates a waiter that wakes enough callers at once to keep all processors busy. */
 	public RelayWaiter(Timers timers) {
@@ -92,10 +92,10 @@ public final class RelayWaiter implements Waiter {
 	private void start() {
 		this.starting = false;
 		wake(this.atOnce);
-		if (!this.watching && !this.served.isEmpty()) {
-			this.watching = true;
+		if (!this.hasTimer && !this.served.isEmpty()) {
+			this.hasTimer = true;
 			this.timers.schedule(TIMEOUT_NANOS, () -> {
-				this.watching = false;
+				this.hasTimer = false;
 				wake(Integer.MAX_VALUE);
 			});
 		}

@@ -36,7 +36,7 @@ final class FailureDetector {
 	private @Nullable String error;
 
 	/**
-	 * Creates the tracker for a node that has not missed an answer.
+	 * Creates the detector for a node that has not missed an answer.
 	 * @param probe sends a request, or returns {@code false} if there is no connection
 	 */
 	FailureDetector(Timers timers, long storeTimeoutNanos, OverloadRules rules, BooleanSupplier probe) {

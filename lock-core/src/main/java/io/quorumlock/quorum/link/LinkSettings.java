@@ -25,7 +25,7 @@ public record LinkSettings(Duration minTimeout, Duration timeout, Duration store
 	}
 
 	/** Returns whether answers are still expected after the timeout. */
-	boolean isPatient() {
+	boolean hasStoreTimeout() {
 		return !this.storeTimeout.isZero();
 	}
 

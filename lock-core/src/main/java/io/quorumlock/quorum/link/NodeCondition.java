@@ -121,7 +121,7 @@ final class NodeCondition {
 	/** Says that the node may be too far away for the longest node timeout. */
 	private String whyDistant() {
 		// Setting only lock.node-timeout would turn off the waiting for a slow store
-		String advice = this.settings.isPatient()
+		String advice = this.settings.hasStoreTimeout()
 				? "if that is normal, raise lock.node-timeout and also set lock.store-timeout"
 				: "raise lock.node-timeout if that is normal";
 		return "no answer within " + this.settings.timeout().toMillis() + " ms, and its last one took "

@@ -35,7 +35,7 @@ final class PermitQueues {
 	private final Map<PermitQueue.Key, PermitQueue> queues = new ConcurrentHashMap<>();
 
 	/** The lock names that were checked recently, or for which a warning was logged. */
-	private final Set<String> polledAt = new HashSet<>();
+	private final Set<String> checkedNames = new HashSet<>();
 
 	PermitQueues(LockQueues locks, BiConsumer<LockName, Consumer<OwnerReport>> owners) {
 		this.locks = locks;
@@ -71,13 +71,13 @@ final class PermitQueues {
 	 */
 	void warnIfOthersHaveMore(PermitQueue.Key key) {
 		LockName lock = key.lock();
-		if (lock.keys().size() > 1 || !this.polledAt.add(lock.name())) {
+		if (lock.keys().size() > 1 || !this.checkedNames.add(lock.name())) {
 			return;
 		}
 		this.owners.accept(lock.permit(key.permits() + 1), (report) -> {
 			LockClaim holder = report.holder();
 			if (holder == null) {
-				this.locks.thread().schedule(POLL_NANOS, () -> this.polledAt.remove(lock.name()));
+				this.locks.thread().schedule(POLL_NANOS, () -> this.checkedNames.remove(lock.name()));
 				return;
 			}
 			logger.atWarn()

@@ -137,11 +137,11 @@ final class NodeRollCall {
 	 * @param done runs at least once, when the node has answered or timed out
 	 */
 	void leave(boolean keepsLocks, Runnable done) {
-		boolean hasBeaten = this.membership.lastSent() > 0 && isCalled() && !this.isOver;
+		boolean hasTakenPart = this.membership.lastSent() > 0 && isCalled() && !this.isOver;
 		this.isOver = true;
 		this.awaitsView = false;
 		cancelTimer();
-		if (!hasBeaten) {
+		if (!hasTakenPart) {
 			done.run();
 			return;
 		}
