@@ -103,7 +103,6 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 	 */
 	public record Grant(SessionId session, long lease, long token, @Nullable String successor) {
 
-		/** Returns whether this grant belongs to the given lease. */
 		public boolean isOf(SessionId otherSession, long otherLease) {
 			return this.lease == otherLease && this.session.equals(otherSession);
 		}

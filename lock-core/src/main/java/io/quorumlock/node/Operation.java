@@ -105,7 +105,6 @@ public sealed interface Operation {
 	 */
 	record Open(SessionId session, long leaseMillis, String holder, String replyChannel) implements Operation {
 
-		/** Checks that the name of the channel has no colon. */
 		public Open {
 			if (replyChannel.indexOf(':') >= 0) {
 				throw new IllegalArgumentException("'replyChannel' must not contain a colon");
@@ -148,10 +147,6 @@ public sealed interface Operation {
 	record Acquire(SessionId session, long lease, String name, long token, int block,
 			boolean enqueue) implements Operation {
 
-		/**
-		 * Checks the size of the block.
-		 * @throws IllegalArgumentException if the block is empty
-		 */
 		public Acquire {
 			if (block < 1) {
 				throw new IllegalArgumentException("'block' must be at least 1, but was " + block);

@@ -35,7 +35,6 @@ public record RoleSettings(@Nullable Duration leaseTime, Duration retryInterval,
 		boolean releaseOnDrainTimeout, Duration cooldown, Duration standBack, int priority, Duration minTenure,
 		@Nullable Duration maxTenure, boolean warmUp, OnGrantedFailure onGrantedFailure) {
 
-	/** Checks that the durations are in range. */
 	public RoleSettings {
 		Require.positive("retryInterval", retryInterval);
 		Require.notNegative("drainTimeout", drainTimeout);

@@ -434,7 +434,6 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	/** A request that is not a lock operation. */
 	public interface Question<T> {
 
-		/** Sends the request, and returns its result. */
 		T ask(WorkerConnection connection) throws Exception;
 
 	}

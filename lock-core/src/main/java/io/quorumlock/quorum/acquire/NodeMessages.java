@@ -52,7 +52,6 @@ public final class NodeMessages {
 		this.check = new MessageDeliveryCheck(nodes, replyChannel);
 	}
 
-	/** Returns the check that finds out whether messages arrive. */
 	public MessageDeliveryCheck check() {
 		return this.check;
 	}
