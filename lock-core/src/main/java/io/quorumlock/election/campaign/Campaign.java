@@ -244,7 +244,7 @@ final class Campaign {
 		boolean accepted = this.context.later(() -> {
 			// Completes the future even if a listener never returns
 			this.context.schedule(this.context.settings().drainTimeout().plus(RELEASE_TIMEOUT).toNanos(),
-						() -> this.context.complete(() -> this.stopped.complete(null)));
+					() -> this.context.complete(() -> this.stopped.complete(null)));
 			shut(TermLifecycle::allowRelease);
 		});
 		if (!accepted) {

@@ -59,8 +59,7 @@ final class FirstAttempt {
 		}
 		if (attempt.awaited.compareAndSet(false, true)) {
 			long left = attempt.deadline - this.context.nanos();
-			if (left <= 0
-					|| !this.context.later(() -> this.context.schedule(left, () -> end(attempt)))) {
+			if (left <= 0 || !this.context.later(() -> this.context.schedule(left, () -> end(attempt)))) {
 				end(attempt);
 			}
 		}

@@ -116,7 +116,7 @@ public class LockEngine {
 				Math.max(settings.storeTimeout().toNanos(), settings.nodeTimeout().toNanos()));
 		this.nodes.introduce();
 		String replyChannel = entropy.id();
-		NodeMessages messages = new NodeMessages(this.nodes,  replyChannel, settings.nodeTimeout());
+		NodeMessages messages = new NodeMessages(this.nodes, replyChannel, settings.nodeTimeout());
 		this.groups = new LeaseGroups((leaseTime) -> createGroup(leaseTime, replyChannel));
 		this.rollCall = new RollCall(this.nodes,
 				new RollCallSettings(settings.restartGuard(), settings.drift(), createRollCallRules()), this.groups,
@@ -125,7 +125,8 @@ public class LockEngine {
 		messages.onWanted(this.groups::notifyHolder);
 		this.acquisitions = new AcquisitionRegistry(this.nodes, this.groups, settings, messages, this::nextLeaseNumber,
 				entropy);
-		this.queues = new LockQueues(this.acquisitions, this.thread, settings, createHandOverPolicy(), this::queryOwner, messages.check());
+		this.queues = new LockQueues(this.acquisitions, this.thread, settings, createHandOverPolicy(), this::queryOwner,
+				messages.check());
 		this.readWrite = new ReadWriteLocks(this.queues, createReadWriteRules(), entropy);
 		this.shutdown = new EngineShutdown(this.thread, log, this.acquisitions, this.groups, this.rollCall);
 		this.monitor = new LockMonitor(this, this.events, this.queues, this.nodes, this.groups);
