@@ -2,7 +2,6 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -273,9 +272,8 @@ public final class Fence {
 	 */
 	@SuppressWarnings("try")
 	public static void rollBackTheRest(Connection connection) throws SQLException {
-		try (PostgresAutosave ignored = PostgresAutosave.suspend(connection, Dialect.of(connection));
-				Statement statement = connection.createStatement()) {
-			statement.execute("rollback to savepoint " + FenceEntry.BEGINNING);
+		try (PostgresAutosave ignored = PostgresAutosave.suspend(connection, Dialect.of(connection))) {
+			PlainSql.execute(connection, "rollback to savepoint " + FenceEntry.BEGINNING);
 		}
 		connection.commit();
 	}

@@ -2,11 +2,9 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 
 import org.jspecify.annotations.Nullable;
@@ -71,16 +69,8 @@ public final class FenceBlockers {
 	private static List<String> sessions(Connection connection, String condition, Object... values)
 			throws SQLException {
 		try (PreparedStatement statement = connection.prepareStatement(SESSIONS + condition + " order by xact_start")) {
-			for (int i = 0; i < values.length; i++) {
-				statement.setObject(i + 1, values[i]);
-			}
-			List<String> found = new ArrayList<>();
-			try (ResultSet rows = statement.executeQuery()) {
-				while (rows.next()) {
-					found.add(rows.getString(1));
-				}
-			}
-			return found;
+			PlainSql.bind(statement, List.of(values));
+			return PlainSql.readAll(statement.executeQuery(), (row) -> row.getString(1));
 		}
 	}
 

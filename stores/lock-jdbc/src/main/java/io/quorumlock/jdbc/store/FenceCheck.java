@@ -2,7 +2,6 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -228,9 +227,7 @@ public final class FenceCheck {
 
 	private void backToSavepoint() throws SQLException {
 		if (this.hasSavepoint) {
-			try (Statement statement = this.connection.createStatement()) {
-				statement.execute("rollback to " + SAVEPOINT);
-			}
+			PlainSql.execute(this.connection, "rollback to " + SAVEPOINT);
 		}
 	}
 

@@ -2,10 +2,8 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.jdbc.store.Fence.State;
@@ -34,9 +32,7 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 	/** Sets the savepoint if the transaction is new, and returns {@code true}. */
 	boolean setSavepoint() throws SQLException {
 		if (this.state == State.NEW) {
-			try (Statement statement = this.connection.createStatement()) {
-				statement.execute(SET_SAVEPOINT);
-			}
+			PlainSql.execute(this.connection, SET_SAVEPOINT);
 		}
 		return true;
 	}
@@ -52,15 +48,7 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 
 	/** Returns the first column of each row that a query finds. */
 	List<Long> query(String sql, List<Object> values) throws SQLException {
-		return run(sql, values, (statement) -> {
-			List<Long> found = new ArrayList<>();
-			try (ResultSet rows = statement.getResultSet()) {
-				while (rows.next()) {
-					found.add(rows.getLong(1));
-				}
-			}
-			return found;
-		});
+		return run(sql, values, (statement) -> PlainSql.readAll(statement.getResultSet(), (row) -> row.getLong(1)));
 	}
 
 	/** Returns the update count of a statement. */
@@ -77,9 +65,7 @@ record FenceEntry(String table, Connection connection, Dialect dialect, State st
 		// The savepoint comes first, so that a return to it also restores the timeouts
 		try (PreparedStatement statement = this.connection.prepareStatement(
 				savepoint + (serverLimits ? PostgresTimeouts.around(own, this.seconds, autoCommit) : own))) {
-			for (int i = 0; i < values.size(); i++) {
-				statement.setObject(i + 1, values.get(i));
-			}
+			PlainSql.bind(statement, values);
 			// With auto-commit, some modes of the driver send each part as a transaction
 			execute(statement, (serverLimits && !autoCommit) ? 0 : this.seconds);
 			if (!savepoint.isEmpty()) {

@@ -3,7 +3,6 @@ package io.quorumlock.jdbc.store;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * The tables in H2. The row of the node disappears when the database is closed, which
@@ -11,7 +10,7 @@ import java.sql.Statement;
  */
 class H2LeaseTables extends SqlLeaseTables {
 
-	private int usualWaitMillis = -1;
+	private long usualWaitMillis = -1;
 
 	H2LeaseTables(Connection connection, String prefix) {
 		super(connection, Dialect.H2, prefix);
@@ -20,21 +19,10 @@ class H2LeaseTables extends SqlLeaseTables {
 	@Override
 	public void limitWaits(boolean limited) throws SQLException {
 		if (limited) {
-			this.usualWaitMillis = setLockTimeout(this.runner.connection, LockedRows.WAIT_MILLIS);
+			this.usualWaitMillis = H2LockTimeout.replace(this.runner.connection, LockedRows.WAIT_MILLIS);
 		}
 		else if (this.usualWaitMillis >= 0) {
-			setLockTimeout(this.runner.connection, this.usualWaitMillis);
-		}
-	}
-
-	/** Sets how long a connection waits for a lock, and returns the former value. */
-	static int setLockTimeout(Connection connection, int millis) throws SQLException {
-		try (Statement statement = connection.createStatement();
-				ResultSet row = statement.executeQuery("select lock_timeout()")) {
-			row.next();
-			int former = row.getInt(1);
-			statement.execute("set lock_timeout " + millis);
-			return former;
+			H2LockTimeout.replace(this.runner.connection, this.usualWaitMillis);
 		}
 	}
 

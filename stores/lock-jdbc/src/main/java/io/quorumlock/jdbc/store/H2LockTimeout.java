@@ -1,9 +1,7 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * Limits the wait for a row on H2, until it is closed. A query timeout does not end that
@@ -22,15 +20,10 @@ final class H2LockTimeout implements AutoCloseable {
 	}
 
 	void lowerTo(int seconds) throws SQLException {
-		long present;
-		try (Statement statement = this.connection.createStatement();
-				ResultSet row = statement.executeQuery("select lock_timeout()")) {
-			row.next();
-			present = row.getLong(1);
-		}
+		long present = get(this.connection);
 		if (present > seconds * 1000L) {
 			this.former = present;
-			set(seconds * 1000L);
+			set(this.connection, seconds * 1000L);
 		}
 	}
 
@@ -40,19 +33,28 @@ final class H2LockTimeout implements AutoCloseable {
 			return;
 		}
 		try {
-			set(this.former);
+			set(this.connection, this.former);
 		}
 		catch (SQLException | RuntimeException | Error ex) {
 			// Once more, because neither a rollback nor the pool restores this setting
-			set(this.former);
+			set(this.connection, this.former);
 			throw ex;
 		}
 	}
 
-	private void set(long millis) throws SQLException {
-		try (Statement statement = this.connection.createStatement()) {
-			statement.execute("set lock_timeout " + millis);
-		}
+	/** Sets how long a connection waits for a lock, and returns the former value. */
+	static long replace(Connection connection, long millis) throws SQLException {
+		long former = get(connection);
+		set(connection, millis);
+		return former;
+	}
+
+	private static long get(Connection connection) throws SQLException {
+		return PlainSql.queryRow(connection, "select lock_timeout()", (row) -> row.getLong(1));
+	}
+
+	private static void set(Connection connection, long millis) throws SQLException {
+		PlainSql.execute(connection, "set lock_timeout " + millis);
 	}
 
 }

@@ -47,12 +47,12 @@ final class H2NameBatches extends NameBatches {
 
 	@Override
 	void probeInserts(List<String> names) throws SQLException {
-		int former = H2LeaseTables.setLockTimeout(this.runner.connection, 1);
+		long former = H2LockTimeout.replace(this.runner.connection, 1);
 		try {
 			add(names);
 		}
 		finally {
-			H2LeaseTables.setLockTimeout(this.runner.connection, former);
+			H2LockTimeout.replace(this.runner.connection, former);
 		}
 	}
 

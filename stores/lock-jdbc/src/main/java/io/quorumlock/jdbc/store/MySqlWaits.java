@@ -1,9 +1,7 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Statement;
 
 /**
  * How long a connection to MySQL or MariaDB waits for locks. By default, it waits for a
@@ -16,22 +14,16 @@ record MySqlWaits(long rowSeconds, long tableSeconds) {
 
 	/** Limits both waits, and returns the limits that the connection had before. */
 	static MySqlWaits limit(Connection connection, int seconds) throws SQLException {
-		MySqlWaits former;
-		try (Statement statement = connection.createStatement();
-				ResultSet row = statement
-					.executeQuery("select @@innodb_lock_wait_timeout, @@lock_wait_timeout limit 1")) {
-			row.next();
-			former = new MySqlWaits(row.getLong(1), row.getLong(2));
-		}
+		MySqlWaits former = PlainSql.queryRow(connection,
+				"select @@innodb_lock_wait_timeout, @@lock_wait_timeout limit 1",
+				(row) -> new MySqlWaits(row.getLong(1), row.getLong(2)));
 		new MySqlWaits(seconds, seconds).applyTo(connection);
 		return former;
 	}
 
 	void applyTo(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement()) {
-			statement.execute(
-					"set innodb_lock_wait_timeout = " + this.rowSeconds + ", lock_wait_timeout = " + this.tableSeconds);
-		}
+		PlainSql.execute(connection,
+				"set innodb_lock_wait_timeout = " + this.rowSeconds + ", lock_wait_timeout = " + this.tableSeconds);
 	}
 
 }

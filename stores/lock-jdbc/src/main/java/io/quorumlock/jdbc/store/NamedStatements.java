@@ -1,7 +1,6 @@
 package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
-import java.sql.Statement;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -54,9 +53,7 @@ final class NamedStatements {
 			String sql = this.runner.sql(statement);
 			// Behind a proxy, the same name must not stand for another text
 			String name = "quorum_" + Integer.toHexString(sql.hashCode());
-			try (Statement naming = this.runner.connection.createStatement()) {
-				naming.execute("prepare " + name + " from '" + sql.replace("'", "''") + "'");
-			}
+			PlainSql.execute(this.runner.connection, "prepare " + name + " from '" + sql.replace("'", "''") + "'");
 			// The SQL comment keeps a driver that prepares everything on the server from
 			// preparing this call too
 			call = "/*client prepare*/execute " + name + " using ?" + ", ?".repeat(values - 1);

@@ -214,9 +214,8 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			this.runner.limitEachStatement(LockedRows.WAIT_MILLIS);
 		}
 		else {
-			try (Statement statement = this.runner.connection.createStatement()) {
-				statement.execute("set lock_timeout = " + (limited ? LockedRows.WAIT_MILLIS : "default"));
-			}
+			PlainSql.execute(this.runner.connection,
+					"set lock_timeout = " + (limited ? LockedRows.WAIT_MILLIS : "default"));
 		}
 	}
 

@@ -181,8 +181,8 @@ final class PostgresMembershipTables extends SqlStatusTables {
 		}
 		catch (SQLException ex) {
 			// The server has skipped the commit, and left the transaction open
-			try (Statement statement = this.runner.connection.createStatement()) {
-				statement.execute("rollback");
+			try {
+				PlainSql.execute(this.runner.connection, "rollback");
 			}
 			catch (SQLException again) {
 				ex.addSuppressed(again);

@@ -13,12 +13,8 @@ import java.sql.Statement;
 record PostgresTenant(String searchPath, String role) {
 
 	static PostgresTenant of(Connection connection) throws SQLException {
-		try (Statement statement = connection.createStatement();
-				ResultSet row = statement
-					.executeQuery("select current_setting('search_path'), current_setting('role')")) {
-			row.next();
-			return new PostgresTenant(row.getString(1), row.getString(2));
-		}
+		return PlainSql.queryRow(connection, "select current_setting('search_path'), current_setting('role')",
+				(row) -> new PostgresTenant(row.getString(1), row.getString(2)));
 	}
 
 	/** Applies the settings until the end of the transaction. */

@@ -97,9 +97,7 @@ public final class SessionOverrides implements AutoCloseable {
 
 	private void set(List<String> assignments) throws SQLException {
 		if (!assignments.isEmpty()) {
-			try (Statement statement = this.connection.createStatement()) {
-				statement.execute("set " + String.join(", ", assignments));
-			}
+			PlainSql.execute(this.connection, "set " + String.join(", ", assignments));
 		}
 	}
 

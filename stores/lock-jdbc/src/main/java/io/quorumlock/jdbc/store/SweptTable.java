@@ -2,9 +2,7 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -116,16 +114,10 @@ final class SweptTable implements AutoCloseable {
 		}
 	}
 
-	<T> List<T> query(String sql, List<?> values, RowReader<T> reader) throws SQLException {
+	<T> List<T> query(String sql, List<?> values, RowMapper<T> mapper) throws SQLException {
 		try (PreparedStatement statement = prepare(sql)) {
 			execute(statement, values);
-			List<T> found = new ArrayList<>();
-			try (ResultSet rows = statement.getResultSet()) {
-				while (rows.next()) {
-					found.add(reader.read(rows));
-				}
-			}
-			return found;
+			return PlainSql.readAll(statement.getResultSet(), mapper);
 		}
 	}
 
@@ -148,9 +140,7 @@ final class SweptTable implements AutoCloseable {
 	private void execute(PreparedStatement statement, List<?> values) throws SQLException {
 		// A cursor would not outlast the commit
 		statement.setFetchSize(0);
-		for (int i = 0; i < values.size(); i++) {
-			statement.setObject(i + 1, values.get(i));
-		}
+		PlainSql.bind(statement, values);
 		try (PostgresAutosave ignored = PostgresAutosave.suspend(this.connection, this.dialect)) {
 			if (this.dialect == Dialect.MYSQL || this.dialect == Dialect.MARIADB) {
 				ClientTimeout.execute(statement, SECONDS);
@@ -185,14 +175,6 @@ final class SweptTable implements AutoCloseable {
 		this.h2Timeout.close();
 		FenceSetupCommits.rollBack(this.connection);
 		this.connection.setAutoCommit(this.hadAutoCommit);
-	}
-
-	/** Reads the current row of a result. */
-	@FunctionalInterface
-	interface RowReader<T> {
-
-		T read(ResultSet row) throws SQLException;
-
 	}
 
 	/** The statements of one transaction. */

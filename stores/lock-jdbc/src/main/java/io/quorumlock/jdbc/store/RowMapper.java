@@ -1,0 +1,12 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+
+/** Reads the current row of a result. */
+@FunctionalInterface
+interface RowMapper<T> {
+
+	T read(ResultSet row) throws SQLException;
+
+}
