@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -268,16 +267,11 @@ public final class InstanceRows {
 	 * register, so they cannot be found in any other way.
 	 */
 	public List<PeerNodeSet> holders(String namespace) throws SQLException {
-		List<PeerNodeSet> holders = new ArrayList<>();
-		try (ResultSet row = rows(
+		SqlCall call = this.runner.prepareOnce(
 				"select distinct s.holder from lock_session s, lock_name l where "
 						+ "l.session_id = s.id and l.name like ? escape '!' and s.expires_at > " + this.now,
-				namespace.replace("_", "!_") + "/%")) {
-			while (row.next()) {
-				holders.add(alone(row.getString(1), NO_IDENTITY));
-			}
-		}
-		return holders;
+				namespace.replace("_", "!_") + "/%");
+		return call.rows((row) -> alone(row.getString(1), NO_IDENTITY));
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -84,20 +83,15 @@ final class MySqlNameBatches extends NameBatches {
 				throw ex;
 			}
 		}
-		int first;
-		try (ResultSet row = this.runner.prepare("select @quorum_place").executeQuery()) {
-			row.next();
-			// A proxy may have lost the variable
-			first = Math.max(0, Math.min(row.getInt(1), names.size()) - 1);
-		}
-		try (ResultSet row = this.runner.prepare("select min(name) from lock_name where name > ?", names.get(first))
-			.executeQuery()) {
-			String end = row.next() ? row.getString(1) : null;
-			return names.stream()
-				.skip(first)
-				.filter((name) -> end == null || name.compareTo(end) < 0 || name.equals(names.get(first)))
-				.toList();
-		}
+		int place = this.runner.prepare("select @quorum_place").row((row) -> row.getInt(1));
+		// A proxy may have lost the variable
+		int first = Math.max(0, Math.min(place, names.size()) - 1);
+		String end = this.runner.prepare("select min(name) from lock_name where name > ?", names.get(first))
+			.firstString();
+		return names.stream()
+			.skip(first)
+			.filter((name) -> end == null || name.compareTo(end) < 0 || name.equals(names.get(first)))
+			.toList();
 	}
 
 	/**

@@ -90,13 +90,7 @@ abstract class NameBatches {
 
 	private Set<String> select(List<String> names, String locking) throws SQLException {
 		String statement = "select name from lock_name where name in " + placeholders(names.size()) + locking;
-		Set<String> found = new HashSet<>();
-		try (ResultSet rows = this.runner.prepareOnce(statement, names.toArray()).executeQuery()) {
-			while (rows.next()) {
-				found.add(rows.getString(1));
-			}
-		}
-		return found;
+		return new HashSet<>(this.runner.prepareOnce(statement, names.toArray()).strings());
 	}
 
 	static String placeholders(int count) {

@@ -303,16 +303,11 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				values.toArray());
 		call.execute();
 		Statement statement = call.statement();
-		List<StoredState> states = new ArrayList<>();
-		if (statement.getUpdateCount() < acquires.size()) {
-			statement.getMoreResults();
-			try (ResultSet read = statement.getResultSet()) {
-				while (read.next()) {
-					states.add(state(read));
-				}
-			}
+		if (statement.getUpdateCount() >= acquires.size()) {
+			return List.of();
 		}
-		return states;
+		statement.getMoreResults();
+		return PlainSql.readAll(statement.getResultSet(), this::state);
 	}
 
 	private static List<Object> values(MergedRows rows, long connection) {
@@ -356,16 +351,9 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			return readAll(names, session);
 		}
 		showUseOnce();
-		List<StoredState> states = new ArrayList<>();
-		try (ResultSet rows = this.runner
-			.prepare(this.readWithCopies, columns(names).toArray(String[]::new),
-					(session != null) ? session.reveal() : null)
-			.executeQuery()) {
-			while (rows.next()) {
-				states.add(state(rows).withCopy(ListColumns.readValues(rows.getString("logged_texts"))));
-			}
-		}
-		return states;
+		SqlCall call = this.runner.prepare(this.readWithCopies, columns(names).toArray(String[]::new),
+				(session != null) ? session.reveal() : null);
+		return call.rows((row) -> state(row).withCopy(ListColumns.readValues(row.getString("logged_texts"))));
 	}
 
 	/** A save has no messages. */

@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,14 +82,8 @@ final class PostgresNameBatches extends NameBatches {
 		}
 		List<Object> values = new ArrayList<>(arrays);
 		values.addAll(valuesOf(asker));
-		List<NameChange> stored = new ArrayList<>();
-		try (ResultSet rows = this.runner.prepare(CHANGE.replace("ALLOWED", isAllowed(asker)), values.toArray())
-			.executeQuery()) {
-			while (rows.next()) {
-				stored.add(changes.get(rows.getInt(1) - 1));
-			}
-		}
-		return stored;
+		return this.runner.prepare(CHANGE.replace("ALLOWED", isAllowed(asker)), values.toArray())
+			.rows((row) -> changes.get(row.getInt(1) - 1));
 	}
 
 }

@@ -95,13 +95,8 @@ final class PostgresValueWriter {
 
 	/** See {@link LeaseTables#save}. */
 	Set<String> save(List<ValueSaves> saves, LeaseTables.Asker asker) throws SQLException {
-		Set<String> saved = new HashSet<>();
-		try (ResultSet rows = commit(this.table.isUsable() ? this.saveBoth : this.save, values(saves, asker))) {
-			while (rows.next()) {
-				saved.add(saves.get(rows.getInt(1)).name());
-			}
-		}
-		return saved;
+		ResultSet rows = commit(this.table.isUsable() ? this.saveBoth : this.save, values(saves, asker));
+		return new HashSet<>(PlainSql.readAll(rows, (row) -> saves.get(row.getInt(1)).name()));
 	}
 
 	/**

@@ -68,8 +68,8 @@ final class ServerIdentity {
 	 * It must not be called within a transaction, which a refusal would end.
 	 */
 	long place() throws SQLException {
-		try (ResultSet row = this.runner.prepare("select " + this.dialect.place() + ON_THE_PRIMARY).executeQuery()) {
-			return row.next() ? digest(row.getString(1)) : NO_PLACE;
+		try {
+			return digest(this.runner.prepare("select " + this.dialect.place() + ON_THE_PRIMARY).firstString());
 		}
 		catch (SQLException ex) {
 			if (isRefusal(ex)) {
@@ -91,11 +91,8 @@ final class ServerIdentity {
 
 	/** Returns a time by which the server had started, in microseconds. */
 	long startedAt() throws SQLException {
-		try (ResultSet row = this.runner.prepare("select " + this.dialect.startedBy() + ON_THE_PRIMARY)
-			.executeQuery()) {
-			row.next();
-			return row.getLong(1);
-		}
+		return this.runner.prepare("select " + this.dialect.startedBy() + ON_THE_PRIMARY)
+			.row((row) -> row.getLong(1));
 	}
 
 	/**

@@ -178,10 +178,7 @@ public class SqlLeaseTables implements LeaseTables {
 	private StoredState read(String sql, @Nullable String name, @Nullable SessionId session) throws SQLException {
 		SqlCall statement = this.runner.prepare(sql, (name != null) ? this.runner.column(name) : null,
 				(session != null) ? session.reveal() : null);
-		try (ResultSet row = statement.executeQuery()) {
-			row.next();
-			return state(row);
-		}
+		return statement.row(this::state);
 	}
 
 	final StoredState state(ResultSet row) throws SQLException {
@@ -205,10 +202,7 @@ public class SqlLeaseTables implements LeaseTables {
 	@Override
 	public NodeState.Page names(String cursor) throws SQLException {
 		String after = cursor.equals(Operation.ListHeld.BEGINNING) ? "" : cursor;
-		String until;
-		try (ResultSet row = this.runner.prepare(this.sql.lastListed, after).executeQuery()) {
-			until = row.next() ? row.getString(1) : null;
-		}
+		String until = this.runner.prepare(this.sql.lastListed, after).firstString();
 		Map<String, NameRecord> names = new HashMap<>();
 		String last = "";
 		try (ResultSet rows = (until != null) ? this.runner.prepare(this.sql.listHeldUntil, after, until).executeQuery()
@@ -320,14 +314,11 @@ public class SqlLeaseTables implements LeaseTables {
 	 * Reads the markers before their commit, so that other instances never see bad ones.
 	 */
 	private void requireGenuineMarkers() throws SQLException {
-		try (ResultSet row = this.runner.prepare(this.sql.read, null, null).executeQuery()) {
-			row.next();
-			StoredState state = StoredRows.state(row);
-			IncarnationMarker marker = state.marker();
-			if (marker == null || !marker.data().equals(state.genuineMarker().data())
-					|| !marker.run().equals(state.genuineMarker().run())) {
-				throw new UnstableMarkerException();
-			}
+		StoredState state = this.runner.prepare(this.sql.read, null, null).row(StoredRows::state);
+		IncarnationMarker marker = state.marker();
+		if (marker == null || !marker.data().equals(state.genuineMarker().data())
+				|| !marker.run().equals(state.genuineMarker().run())) {
+			throw new UnstableMarkerException();
 		}
 	}
 

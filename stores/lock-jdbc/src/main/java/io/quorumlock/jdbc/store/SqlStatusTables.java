@@ -82,10 +82,8 @@ class SqlStatusTables implements StatusTables {
 	@Override
 	public final StoredStatus read() throws SQLException {
 		this.tables.showUseOnce();
-		try (ResultSet row = this.runner.prepare(this.read, null, null).executeQuery()) {
-			row.next();
-			return new StoredStatus(this.tables.state(row), readMetadata(row));
-		}
+		return this.runner.prepare(this.read, null, null)
+			.row((row) -> new StoredStatus(this.tables.state(row), readMetadata(row)));
 	}
 
 	static @Nullable StoredNodeMetadata readMetadata(ResultSet row) throws SQLException {
@@ -189,9 +187,7 @@ class SqlStatusTables implements StatusTables {
 	}
 
 	private boolean exist(String count, Object... values) throws SQLException {
-		try (ResultSet row = this.runner.prepare(count, values).executeQuery()) {
-			return row.next() && row.getLong(1) > 0;
-		}
+		return this.runner.prepare(count, values).row((row) -> row.getLong(1) > 0);
 	}
 
 }

@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,10 +56,8 @@ public final class TableKeys {
 		if (this.dialect != Dialect.POSTGRESQL) {
 			return tables;
 		}
-		try (ResultSet rows = this.runner.prepare(WITHOUT_KEY).executeQuery()) {
-			while (rows.next()) {
-				tables.add(rows.getString(1));
-			}
+		try {
+			tables.addAll(this.runner.prepare(WITHOUT_KEY).strings());
 		}
 		catch (SQLException ex) {
 			// Locks also work for a user who may not read the catalog

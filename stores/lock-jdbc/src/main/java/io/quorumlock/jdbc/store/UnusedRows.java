@@ -2,7 +2,6 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.node.worker.WorkerConnection.Purged;
@@ -25,12 +24,7 @@ public final class UnusedRows {
 
 	/** Removes a page of the sessions and entries that have expired. */
 	public void purgeSessions() throws SQLException {
-		List<String> expired = new ArrayList<>();
-		try (ResultSet rows = this.runner.prepare(this.sql.expiredSessions).executeQuery()) {
-			while (rows.next()) {
-				expired.add(rows.getString(1));
-			}
-		}
+		List<String> expired = this.runner.prepare(this.sql.expiredSessions).strings();
 		if (!expired.isEmpty()) {
 			this.runner.prepareOnce(this.sql.removeExpiredSessions(expired.size()), expired.toArray()).executeUpdate();
 		}

@@ -1,6 +1,5 @@
 package io.quorumlock.jdbc.store;
 
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.List;
@@ -85,16 +84,11 @@ public final class ValueTableLock {
 	}
 
 	private Set<String> locked(Set<String> names) throws SQLException {
-		Set<String> locked = new HashSet<>();
-		if (!names.isEmpty()) {
-			String[] values = names.toArray(String[]::new);
-			try (ResultSet rows = this.runner.prepare(LOCKED_ROWS, values, values).executeQuery()) {
-				while (rows.next()) {
-					locked.add(rows.getString(1));
-				}
-			}
+		if (names.isEmpty()) {
+			return names;
 		}
-		return locked;
+		String[] values = names.toArray(String[]::new);
+		return new HashSet<>(this.runner.prepare(LOCKED_ROWS, values, values).strings());
 	}
 
 	private String storedName(PendingOperation save) throws SQLException {
