@@ -32,12 +32,12 @@ public final class BookmarkRow {
 
 	private final String write;
 
-	BookmarkRow(SqlRunner runner, Dialect dialect) {
-		String now = "(" + dialect.clockMicros() + ") / 1000";
+	BookmarkRow(SqlRunner runner) {
+		String now = "(" + runner.dialect.clockMicros() + ") / 1000";
 		this.runner = runner;
 		this.read = "select holder, connection_number, " + now + " from lock_session where id = " + ID;
 		// Naming the key keeps the row out of a table that a restore has yet to fill
-		String unlessPresent = (dialect == Dialect.POSTGRESQL) ? " on conflict (id) do nothing" : "";
+		String unlessPresent = (runner.dialect == Dialect.POSTGRESQL) ? " on conflict (id) do nothing" : "";
 		this.add = "insert into lock_session (id, holder, connection_number, reply_channel, incarnation, expires_at) "
 				+ "values (" + ID + ", ?, " + now + " + ?, '-', 0, " + Long.MAX_VALUE + ")" + unlessPresent;
 		this.write = "update lock_session set holder = ?, connection_number = " + now + " + ? where id = " + ID;

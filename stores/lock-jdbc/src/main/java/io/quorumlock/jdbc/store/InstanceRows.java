@@ -41,24 +41,18 @@ public final class InstanceRows {
 
 	private final SqlRunner runner;
 
-	private final Dialect dialect;
-
-	private final String prefix;
-
 	private final String now;
 
 	private final TableLock lock;
 
 	public InstanceRows(Connection connection, Dialect dialect, String prefix) {
-		this(new SqlRunner(connection, dialect, prefix), dialect, prefix);
+		this(new SqlRunner(connection, dialect, prefix));
 	}
 
-	InstanceRows(SqlRunner runner, Dialect dialect, String prefix) {
+	InstanceRows(SqlRunner runner) {
 		this.runner = runner;
-		this.lock = new TableLock(runner, dialect, "lock_instance");
-		this.dialect = dialect;
-		this.prefix = prefix;
-		this.now = "(" + dialect.clockMicros() + ") / 1000";
+		this.lock = new TableLock(runner, "lock_instance");
+		this.now = "(" + runner.dialect.clockMicros() + ") / 1000";
 	}
 
 	public TableLock lock() {
@@ -70,12 +64,12 @@ public final class InstanceRows {
 	 * @return restores the connection, which may go back to a pool
 	 */
 	public Restorer limitWaits(int seconds) throws SQLException {
-		if (this.dialect == Dialect.MYSQL || this.dialect == Dialect.MARIADB) {
+		if (this.runner.dialect == Dialect.MYSQL || this.runner.dialect == Dialect.MARIADB) {
 			MySqlWaits usual = MySqlWaits.limit(this.runner.connection, seconds);
 			return () -> usual.applyTo(this.runner.connection);
 		}
 		// The readers of H2 do not wait, and its writers wait for seconds only
-		if (this.dialect == Dialect.POSTGRESQL) {
+		if (this.runner.dialect == Dialect.POSTGRESQL) {
 			this.runner.limitEachStatement(seconds * 1000);
 		}
 		return () -> {
@@ -183,10 +177,10 @@ public final class InstanceRows {
 	}
 
 	private void insert(String text, String namespace, String instance, String expiry) throws SQLException {
-		new TableKeys(this.runner, this.dialect, this.prefix).require();
+		new TableKeys(this.runner).require();
 		try {
 			update("insert into lock_instance (format, namespace, instance, expires_at) values (?, coalesce(?, ' "
-					+ "'), ?, " + expiry + ")" + this.dialect.unlessPresent(), text, namespace, instance);
+					+ "'), ?, " + expiry + ")" + this.runner.dialect.unlessPresent(), text, namespace, instance);
 		}
 		catch (SQLException ex) {
 			if (!SqlRunner.breaksConstraint(ex)) {
@@ -279,8 +273,8 @@ public final class InstanceRows {
 	 * read the table of instances. Behind a pooler, no instance can show itself.
 	 */
 	public boolean mayHaveResidents() throws SQLException {
-		return (this.dialect == Dialect.POSTGRESQL && PostgresLeaseTables.isPooled(this.runner.connection))
-				|| new PresenceLock(this.runner, this.dialect, this.prefix).isShown();
+		return (this.runner.dialect == Dialect.POSTGRESQL && PostgresLeaseTables.isPooled(this.runner.connection))
+				|| new PresenceLock(this.runner).isShown();
 	}
 
 	/**
@@ -288,8 +282,9 @@ public final class InstanceRows {
 	 * ours.
 	 */
 	public boolean hasTable(String suffix) throws SQLException {
-		return Schema.missingTables(this.runner.connection, this.dialect, this.prefix, List.of(suffix)).isEmpty()
-				&& ForeignTables.find(this.runner.connection, this.dialect, this.prefix, List.of(suffix)).isEmpty();
+		List<String> table = List.of(suffix);
+		return Schema.missingTables(this.runner.connection, this.runner.dialect, this.runner.prefix, table).isEmpty()
+				&& this.runner.foreignTables(table).isEmpty();
 	}
 
 	private Map<String, String> entries(String namespace) throws SQLException {

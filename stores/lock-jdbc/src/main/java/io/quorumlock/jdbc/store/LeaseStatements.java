@@ -36,8 +36,6 @@ final class LeaseStatements {
 	 */
 	static final int LISTED = 10_000;
 
-	final Dialect dialect;
-
 	/**
 	 * The condition that this connection may use the incarnation in the row {@code n}.
 	 */
@@ -123,6 +121,8 @@ final class LeaseStatements {
 	final String raiseFloor;
 
 	final String removeUnusedNames;
+
+	private final Dialect dialect;
 
 	private final String changeName;
 

@@ -104,7 +104,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		if (RECONNECTING.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()) {
 			this.runner.bindToSession();
 		}
-		this.savedValues = new MySqlValueWriter(this.runner, this.sql, dialect);
+		this.savedValues = new MySqlValueWriter(this.runner, this.sql);
 		// Only on MariaDB: MySQL takes the parameters from variables, which costs a round
 		// trip
 		this.named = new NamedStatements(this.runner, dialect == Dialect.MARIADB);

@@ -20,11 +20,8 @@ final class MySqlNameBatches extends NameBatches {
 
 	private static final String FURTHER_CHANGE = " union all select ?" + ", ?".repeat(COLUMNS.size() - 1);
 
-	private final Dialect dialect;
-
-	MySqlNameBatches(SqlRunner runner, LeaseStatements sql, Dialect dialect) {
+	MySqlNameBatches(SqlRunner runner, LeaseStatements sql) {
 		super(runner, sql);
-		this.dialect = dialect;
 	}
 
 	private static String table(List<String> names) {
@@ -53,7 +50,7 @@ final class MySqlNameBatches extends NameBatches {
 
 	@Override
 	void probeInserts(List<String> names) throws SQLException {
-		if (this.dialect == Dialect.MARIADB) {
+		if (this.runner.dialect == Dialect.MARIADB) {
 			add("set statement innodb_lock_wait_timeout = 0 for ", names, " order by q.place");
 			return;
 		}
@@ -71,7 +68,7 @@ final class MySqlNameBatches extends NameBatches {
 	 */
 	@Override
 	List<String> inLockedGap(List<String> names) throws SQLException {
-		if (this.dialect == Dialect.MARIADB) {
+		if (this.runner.dialect == Dialect.MARIADB) {
 			return List.of();
 		}
 		try {

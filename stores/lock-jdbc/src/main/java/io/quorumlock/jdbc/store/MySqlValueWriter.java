@@ -59,12 +59,12 @@ final class MySqlValueWriter {
 
 	private boolean refused;
 
-	MySqlValueWriter(SqlRunner runner, LeaseStatements sql, Dialect dialect) {
+	MySqlValueWriter(SqlRunner runner, LeaseStatements sql) {
 		this.runner = runner;
 		this.bySize = IntStream.rangeClosed(1, MAX_VALUES)
 			.mapToObj((size) -> SAVE
 				.replace("LINES", String.join(", ", Collections.nCopies(size, "?, NOW + cast(? as signed), ?")))
-				.replace("NOW", dialect.clockMicros() + " div 1000")
+				.replace("NOW", runner.dialect.clockMicros() + " div 1000")
 				.replace("IS_OWNED", sql.isOwnedByAsker) + IS_NEWER.repeat(size))
 			.toList();
 	}

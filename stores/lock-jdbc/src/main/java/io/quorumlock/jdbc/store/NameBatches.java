@@ -34,10 +34,10 @@ abstract class NameBatches {
 		this.sql = sql;
 	}
 
-	static NameBatches of(SqlRunner runner, Dialect dialect, LeaseStatements sql) {
-		return switch (dialect) {
+	static NameBatches of(SqlRunner runner, LeaseStatements sql) {
+		return switch (runner.dialect) {
 			case POSTGRESQL -> new PostgresNameBatches(runner, sql);
-			case MYSQL, MARIADB -> new MySqlNameBatches(runner, sql, dialect);
+			case MYSQL, MARIADB -> new MySqlNameBatches(runner, sql);
 			case H2 -> new H2NameBatches(runner, sql);
 		};
 	}

@@ -132,7 +132,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		this.acquireAndRead = IntStream.range(0, ROWS.size())
 			.mapToObj((i) -> this.acquireOrRelease.get(i) + "; " + ((i == 0) ? this.sql.read : readAll))
 			.toList();
-		ValueTableCheck table = new ValueTableCheck(this.runner, prefix);
+		ValueTableCheck table = new ValueTableCheck(this.runner);
 		this.savedValues = new PostgresValueWriter(this.runner, this.sql, table);
 		this.logged = new LoggedValues(this.runner, this.batches, table, keys(), rules);
 		this.lockedValues = new ValueTableLock(this.runner, table);

@@ -112,7 +112,7 @@ final class PostgresMembershipTables extends SqlStatusTables {
 	private final String prolongAndRead;
 
 	PostgresMembershipTables(SqlLeaseTables tables, LeaseStatements sql, RollCallParticipant participant) {
-		super(tables, Dialect.POSTGRESQL, sql);
+		super(tables, sql);
 		this.participant = participant;
 		this.writer = new PostgresMembershipWriter(tables.runner, sql, participant);
 		this.read = sql.readWith(METADATA_COLUMNS + MembershipRows.COLUMNS + OTHERS,

@@ -25,22 +25,16 @@ final class PresenceLock {
 
 	private final SqlRunner runner;
 
-	private final Dialect dialect;
-
-	private final String prefix;
-
-	PresenceLock(SqlRunner runner, Dialect dialect, String prefix) {
+	PresenceLock(SqlRunner runner) {
 		this.runner = runner;
-		this.dialect = dialect;
-		this.prefix = prefix;
 	}
 
 	/** Lets others know of this connection, which must not go through a pooler. */
 	void show() throws SQLException {
-		if (this.dialect == Dialect.POSTGRESQL) {
+		if (this.runner.dialect == Dialect.POSTGRESQL) {
 			this.runner.prepare(PostgresLeaseTables.lock(SHARED_NAME)).execute();
 		}
-		else if (this.dialect != Dialect.H2) {
+		else if (this.runner.dialect != Dialect.H2) {
 			int number = 1;
 			while (number <= NAMED_LOCKS && !isTrueOrRefused("get_lock(" + namedLock(number) + ", 0)")) {
 				number++;
@@ -50,7 +44,7 @@ final class PresenceLock {
 
 	/** Returns whether a connection has called {@link #show()}. */
 	boolean isShown() throws SQLException {
-		return switch (this.dialect) {
+		return switch (this.runner.dialect) {
 			case POSTGRESQL -> this.runner.isTrue(PostgresLeaseTables.hasAdvisoryLock(SHARED_NAME));
 			case MYSQL,
 					MARIADB ->
@@ -83,8 +77,9 @@ final class PresenceLock {
 	 * tables' location, because the names are server-wide and have at most 64 characters.
 	 */
 	private String namedLock(int number) {
-		String tables = this.prefix.contains(".") ? "'" + this.prefix.replace(".", "") + "'"
-				: "concat(database(), '" + this.prefix + "')";
+		String prefix = this.runner.prefix;
+		String tables = prefix.contains(".") ? "'" + prefix.replace(".", "") + "'"
+				: "concat(database(), '" + prefix + "')";
 		return "concat('lock " + number + " ', left(sha2(" + tables + ", 256), 32))";
 	}
 

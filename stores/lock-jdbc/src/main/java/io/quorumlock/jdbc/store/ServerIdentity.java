@@ -32,11 +32,8 @@ final class ServerIdentity {
 
 	private final SqlRunner runner;
 
-	private final Dialect dialect;
-
-	ServerIdentity(SqlRunner runner, Dialect dialect) {
+	ServerIdentity(SqlRunner runner) {
 		this.runner = runner;
-		this.dialect = dialect;
 	}
 
 	/**
@@ -51,7 +48,7 @@ final class ServerIdentity {
 		try {
 			rows = this.runner
 				.prepare("insert into lock_usage (id, longest_lease) select 2, 0 from (select 1 as present) p where "
-						+ this.dialect.process() + " <> ?", reader)
+						+ this.runner.dialect.process() + " <> ?", reader)
 				.executeUpdate();
 		}
 		finally {
@@ -69,7 +66,7 @@ final class ServerIdentity {
 	 */
 	long place() throws SQLException {
 		try {
-			return digest(this.runner.prepare("select " + this.dialect.place() + ON_THE_PRIMARY).firstString());
+			return digest(this.runner.prepare("select " + this.runner.dialect.place() + ON_THE_PRIMARY).firstString());
 		}
 		catch (SQLException ex) {
 			if (isRefusal(ex)) {
@@ -91,7 +88,7 @@ final class ServerIdentity {
 
 	/** Returns a time by which the server had started, in microseconds. */
 	long startedAt() throws SQLException {
-		return this.runner.prepare("select " + this.dialect.startedBy() + ON_THE_PRIMARY)
+		return this.runner.prepare("select " + this.runner.dialect.startedBy() + ON_THE_PRIMARY)
 			.row((row) -> row.getLong(1));
 	}
 
@@ -104,7 +101,7 @@ final class ServerIdentity {
 	OptionalLong startedInPlaceOf(Incarnation incarnation) throws SQLException {
 		try (ResultSet row = this.runner
 			.prepare(
-					"select " + this.dialect.startedBy() + ", " + this.dialect.place()
+					"select " + this.runner.dialect.startedBy() + ", " + this.runner.dialect.place()
 							+ ", connection_number from lock_session where id = '' and incarnation = ?",
 					incarnation.startedAt())
 			.executeQuery()) {

@@ -55,14 +55,14 @@ public class SqlLeaseTables implements LeaseTables {
 
 	SqlLeaseTables(Connection connection, Dialect dialect, String prefix, @Nullable RollCallParticipant participant) {
 		this.runner = new SqlRunner(connection, dialect, prefix);
-		this.keys = new TableKeys(this.runner, dialect, prefix);
-		this.instances = new InstanceRows(this.runner, dialect, prefix);
-		this.presence = new PresenceLock(this.runner, dialect, prefix);
+		this.keys = new TableKeys(this.runner);
+		this.instances = new InstanceRows(this.runner);
+		this.presence = new PresenceLock(this.runner);
 		this.sql = new LeaseStatements(dialect, prefix, participant != null);
 		this.status = (participant != null) ? new PostgresMembershipTables(this, this.sql, participant)
-				: new SqlStatusTables(this, dialect, this.sql);
-		this.batches = NameBatches.of(this.runner, dialect, this.sql);
-		this.server = new ServerIdentity(this.runner, dialect);
+				: new SqlStatusTables(this, this.sql);
+		this.batches = NameBatches.of(this.runner, this.sql);
+		this.server = new ServerIdentity(this.runner);
 	}
 
 	/** Returns the tables for a connection that does not take part in the roll call. */

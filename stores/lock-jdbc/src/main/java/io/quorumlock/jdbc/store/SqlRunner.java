@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -21,9 +22,9 @@ final class SqlRunner {
 
 	final Connection connection;
 
-	private final Dialect dialect;
+	final Dialect dialect;
 
-	private final String prefix;
+	final String prefix;
 
 	private final Map<String, SqlCall> prepared = new HashMap<>();
 
@@ -88,6 +89,11 @@ final class SqlRunner {
 	/** Returns a lock name as this database stores it. */
 	String column(String name) throws SQLException {
 		return NameColumn.of(name, this.connection);
+	}
+
+	/** Returns those of some tables, without their prefix, that are not ours. */
+	List<String> foreignTables(List<String> suffixes) throws SQLException {
+		return ForeignTables.find(this.connection, this.dialect, this.prefix, suffixes);
 	}
 
 	boolean isTrue(String condition, Object... values) throws SQLException {

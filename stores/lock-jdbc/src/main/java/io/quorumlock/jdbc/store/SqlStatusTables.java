@@ -61,8 +61,6 @@ class SqlStatusTables implements StatusTables {
 
 	final String nowMillis;
 
-	private final Dialect dialect;
-
 	private final String read;
 
 	private final String changeIncarnation;
@@ -70,11 +68,10 @@ class SqlStatusTables implements StatusTables {
 	/** Whether the connection can use the table of instances. */
 	boolean hasInstances;
 
-	SqlStatusTables(SqlLeaseTables tables, Dialect dialect, LeaseStatements sql) {
+	SqlStatusTables(SqlLeaseTables tables, LeaseStatements sql) {
 		this.tables = tables;
 		this.runner = tables.runner;
-		this.dialect = dialect;
-		this.nowMillis = "(" + dialect.clockMicros() + ") / 1000";
+		this.nowMillis = "(" + this.runner.dialect.clockMicros() + ") / 1000";
 		this.read = sql.readWith(METADATA_COLUMNS, METADATA_JOIN);
 		this.changeIncarnation = sql.changeIncarnation;
 	}
@@ -97,7 +94,7 @@ class SqlStatusTables implements StatusTables {
 	 */
 	final void replaceMetadata(StoredNodeMetadata metadata) throws SQLException {
 		if (!write(WRITE_METADATA, metadata)) {
-			write(ADD_METADATA + this.dialect.unlessPresent(), metadata);
+			write(ADD_METADATA + this.runner.dialect.unlessPresent(), metadata);
 		}
 	}
 
@@ -128,7 +125,7 @@ class SqlStatusTables implements StatusTables {
 
 	private boolean changeMetadata(@Nullable StoredNodeMetadata former, StoredNodeMetadata next) throws SQLException {
 		if (former == null) {
-			return write(ADD_METADATA + this.dialect.unlessPresent(), next);
+			return write(ADD_METADATA + this.runner.dialect.unlessPresent(), next);
 		}
 		return this.runner.change(CHANGE_METADATA, next.incarnation(), next.guards(), next.guardHeldUntil(),
 				next.flaggableFrom(), former.incarnation(), former.guards(), former.guardHeldUntil(),

@@ -40,20 +40,14 @@ public final class TableKeys {
 
 	private final SqlRunner runner;
 
-	private final Dialect dialect;
-
-	private final String prefix;
-
-	TableKeys(SqlRunner runner, Dialect dialect, String prefix) {
+	TableKeys(SqlRunner runner) {
 		this.runner = runner;
-		this.dialect = dialect;
-		this.prefix = prefix;
 	}
 
 	/** Returns our tables that exist but lack their keys, without their prefix. */
 	public List<String> missing() throws SQLException {
 		List<String> tables = new ArrayList<>();
-		if (this.dialect != Dialect.POSTGRESQL) {
+		if (this.runner.dialect != Dialect.POSTGRESQL) {
 			return tables;
 		}
 		try {
@@ -66,7 +60,7 @@ public final class TableKeys {
 			}
 		}
 		if (!tables.isEmpty()) {
-			tables.removeAll(ForeignTables.find(this.runner.connection, this.dialect, this.prefix, tables));
+			tables.removeAll(this.runner.foreignTables(tables));
 		}
 		return tables;
 	}
@@ -98,7 +92,7 @@ public final class TableKeys {
 			.map((key) -> key.repair("lock_" + key.table))
 			.collect(Collectors.joining("\n"));
 		boolean losesGrants = tables.contains("name") || tables.contains("session") || tables.contains("node");
-		return Schema.withPrefix(this.prefix,
+		return Schema.withPrefix(this.runner.prefix,
 				"begin;\n" + statements + (losesGrants ? "\ndelete from lock_node;" : "") + "\ncommit;");
 	}
 

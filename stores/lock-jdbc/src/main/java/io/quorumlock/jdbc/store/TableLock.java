@@ -26,15 +26,12 @@ public final class TableLock {
 
 	private final SqlRunner runner;
 
-	private final Dialect dialect;
-
 	private final String table;
 
 	private boolean isSuspected;
 
-	TableLock(SqlRunner runner, Dialect dialect, String table) {
+	TableLock(SqlRunner runner, String table) {
 		this.runner = runner;
-		this.dialect = dialect;
 		this.table = table;
 	}
 
@@ -83,7 +80,7 @@ public final class TableLock {
 
 	private boolean probe(boolean writes) throws SQLException {
 		String nothing = "1 from " + this.table + " where 1 = 0";
-		return switch (this.dialect) {
+		return switch (this.runner.dialect) {
 			case POSTGRESQL -> this.runner.isTrue(
 					IN_POSTGRESQL.replace("TABLE", this.table).replace("MODES", writes ? BLOCKS_WRITES : BLOCKS_READS));
 			case MARIADB -> this.runner.isTrue(nothing + (writes ? " for update" : " lock in share mode") + " nowait");

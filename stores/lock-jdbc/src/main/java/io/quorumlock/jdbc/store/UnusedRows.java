@@ -19,7 +19,7 @@ public final class UnusedRows {
 	}
 
 	public BookmarkRow bookmark() {
-		return new BookmarkRow(this.runner, this.sql.dialect);
+		return new BookmarkRow(this.runner);
 	}
 
 	/** Removes a page of the sessions and entries that have expired. */

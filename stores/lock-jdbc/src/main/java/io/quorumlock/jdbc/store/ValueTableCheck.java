@@ -32,18 +32,15 @@ public final class ValueTableCheck {
 
 	private final SqlRunner runner;
 
-	private final String prefix;
-
 	private final TableLock lock;
 
 	private String schema = "";
 
 	private volatile State state = State.MISSING;
 
-	ValueTableCheck(SqlRunner runner, String prefix) {
+	ValueTableCheck(SqlRunner runner) {
 		this.runner = runner;
-		this.prefix = prefix;
-		this.lock = new TableLock(runner, Dialect.POSTGRESQL, "lock_text");
+		this.lock = new TableLock(runner, "lock_text");
 	}
 
 	public TableLock lock() {
@@ -59,8 +56,7 @@ public final class ValueTableCheck {
 			found = State.valueOf(row.getString(2));
 		}
 		boolean isForeign = (found == State.USABLE || found == State.FORBIDDEN)
-				&& !ForeignTables.find(this.runner.connection, Dialect.POSTGRESQL, this.prefix, List.of("text"))
-					.isEmpty();
+				&& !this.runner.foreignTables(List.of("text")).isEmpty();
 		this.state = isForeign ? State.FOREIGN : found;
 		return this.state;
 	}
@@ -79,7 +75,7 @@ public final class ValueTableCheck {
 	 * search path.
 	 */
 	public void create() throws SQLException {
-		String qualified = this.schema + "." + this.prefix.substring(this.prefix.indexOf('.') + 1);
+		String qualified = this.schema + "." + this.runner.prefix.substring(this.runner.prefix.indexOf('.') + 1);
 		Schema.run(this.runner.connection, Schema.valuesScript(Matcher.quoteReplacement(qualified)));
 	}
 
