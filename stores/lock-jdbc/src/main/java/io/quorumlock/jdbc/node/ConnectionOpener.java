@@ -6,7 +6,7 @@ import java.time.Duration;
 
 import javax.sql.DataSource;
 
-/** Opens and tests the connections of a node, so that no call waits forever. */
+/** Opens, tests and aborts the connections of a node, so that no call waits forever. */
 final class ConnectionOpener {
 
 	private ConnectionOpener() {
@@ -21,6 +21,16 @@ final class ConnectionOpener {
 	/** Tests a connection, and waits as long as for any other answer. */
 	static boolean isValid(Connection connection, Duration readTimeout) throws SQLException {
 		return connection.isValid((int) Math.max(1, readTimeout.toSeconds()));
+	}
+
+	/** Ends a connection, even during a statement. */
+	static void abort(Connection connection) {
+		try {
+			connection.abort(Runnable::run);
+		}
+		catch (SQLException ex) {
+			// The connection was already lost
+		}
 	}
 
 	private static Connection prepare(Connection opened, Duration readTimeout) throws SQLException {

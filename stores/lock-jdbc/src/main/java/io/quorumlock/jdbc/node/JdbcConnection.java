@@ -428,12 +428,7 @@ final class JdbcConnection implements WorkerConnection {
 	 */
 	@Override
 	public void abort() {
-		try {
-			this.connection.abort(Runnable::run);
-		}
-		catch (SQLException ex) {
-			// The connection was already lost
-		}
+		ConnectionOpener.abort(this.connection);
 	}
 
 }

@@ -115,7 +115,7 @@ final class PostgresNotifications {
 			wakeUp.run();
 			this.thread.schedule(WAKE_UP_NANOS, () -> {
 				if (this.doubted == former) {
-					abort(former);
+					ConnectionOpener.abort(former);
 				}
 			});
 		}
@@ -236,7 +236,7 @@ final class PostgresNotifications {
 		this.thread.runOrQueue(this.loop::stop);
 		Connection current = this.connection;
 		if (current != null && (current instanceof PGConnection || !awaitEnd())) {
-			abort(current);
+			ConnectionOpener.abort(current);
 		}
 	}
 
@@ -247,15 +247,6 @@ final class PostgresNotifications {
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			return false;
-		}
-	}
-
-	private static void abort(Connection connection) {
-		try {
-			connection.abort(Runnable::run);
-		}
-		catch (SQLException ex) {
-			// The connection was already lost
 		}
 	}
 

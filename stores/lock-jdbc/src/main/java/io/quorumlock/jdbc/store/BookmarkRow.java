@@ -33,7 +33,7 @@ public final class BookmarkRow {
 	private final String write;
 
 	BookmarkRow(SqlRunner runner) {
-		String now = "(" + runner.dialect.clockMicros() + ") / 1000";
+		String now = runner.dialect.clockMillis();
 		this.runner = runner;
 		this.read = "select holder, connection_number, " + now + " from lock_session where id = " + ID;
 		// Naming the key keeps the row out of a table that a restore has yet to fill

@@ -87,9 +87,18 @@ public enum Dialect {
 		return this.product;
 	}
 
+	boolean isMySqlOrMariaDb() {
+		return this == MYSQL || this == MARIADB;
+	}
+
 	/** The clock, in microseconds since the epoch. */
 	String clockMicros() {
 		return this.clockMicros;
+	}
+
+	/** The clock, in milliseconds since the epoch. */
+	String clockMillis() {
+		return "(" + this.clockMicros + ") / 1000";
 	}
 
 	/** The server, and where possible when it was started. */

@@ -204,7 +204,7 @@ final class FenceLookup {
 		if (this.named != null) {
 			return this.named + "." + this.name;
 		}
-		String quote = (this.dialect == Dialect.MYSQL || this.dialect == Dialect.MARIADB) ? "`" : "\"";
+		String quote = this.dialect.isMySqlOrMariaDb() ? "`" : "\"";
 		return (schema == null) ? this.name : quote + schema.replace(quote, quote + quote) + quote + "." + this.name;
 	}
 

@@ -52,7 +52,7 @@ public final class InstanceRows {
 	InstanceRows(SqlRunner runner) {
 		this.runner = runner;
 		this.lock = new TableLock(runner, "lock_instance");
-		this.now = "(" + runner.dialect.clockMicros() + ") / 1000";
+		this.now = runner.dialect.clockMillis();
 	}
 
 	public TableLock lock() {
@@ -64,7 +64,7 @@ public final class InstanceRows {
 	 * @return restores the connection, which may go back to a pool
 	 */
 	public Restorer limitWaits(int seconds) throws SQLException {
-		if (this.runner.dialect == Dialect.MYSQL || this.runner.dialect == Dialect.MARIADB) {
+		if (this.runner.dialect.isMySqlOrMariaDb()) {
 			MySqlWaits usual = MySqlWaits.limit(this.runner.connection, seconds);
 			return () -> usual.applyTo(this.runner.connection);
 		}

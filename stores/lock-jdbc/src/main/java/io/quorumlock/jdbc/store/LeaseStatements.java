@@ -137,7 +137,7 @@ final class LeaseStatements {
 	 * @param acceptsFlag whether the connection takes part in the roll call
 	 */
 	LeaseStatements(Dialect dialect, String prefix, boolean acceptsFlag) {
-		String nowMillis = "(" + dialect.clockMicros() + ") / 1000";
+		String nowMillis = dialect.clockMillis();
 		String isPresent = "n.server = " + dialect.server() + " and "
 				+ (acceptsFlag ? ProtocolFlagColumn.IS_GENUINE : "n.written_by = " + dialect.writtenBy());
 		this.dialect = dialect;
@@ -231,7 +231,8 @@ final class LeaseStatements {
 	 * their keys, because a database may lock all rows that it looks at.
 	 */
 	String removeExpiredSessions(int count) {
-		return removeUnlocked("lock_session", "id", "id in (?" + ", ?".repeat(count - 1) + ") and " + this.isExpired);
+		return removeUnlocked("lock_session", "id",
+				"id in " + NameBatches.placeholders(count) + " and " + this.isExpired);
 	}
 
 	/**

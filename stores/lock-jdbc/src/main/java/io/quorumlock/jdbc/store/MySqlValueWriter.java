@@ -50,9 +50,6 @@ final class MySqlValueWriter {
 	 */
 	private static final Pattern EARLY_MYSQL = Pattern.compile("8\\.0\\.(\\d|1[0-6])\\b");
 
-	/** How the SQL states of a lost connection and of a deadlock begin. */
-	private static final Pattern PASSING = Pattern.compile("08|40");
-
 	private final SqlRunner runner;
 
 	private final List<String> bySize;
@@ -101,7 +98,7 @@ final class MySqlValueWriter {
 			return this.runner.prepare(statement, values).executeUpdate() > 0;
 		}
 		catch (SQLException ex) {
-			if (LockedRows.isTimeout(ex) || PASSING.matcher(String.valueOf(ex.getSQLState())).lookingAt()) {
+			if (SqlRunner.isTransient(ex)) {
 				throw ex;
 			}
 			this.refused = true;

@@ -31,7 +31,7 @@ final class NamePages implements FencePages {
 	/** How many names a statement has. */
 	private static final int NAMES = 500;
 
-	private static final String LISTED = " from lock_fence f where f.name in (?" + ", ?".repeat(NAMES - 1) + ")";
+	private static final String LISTED = " from lock_fence f where f.name in " + NameBatches.placeholders(NAMES);
 
 	/**
 	 * Looks up each name alone. For a list of names, InnoDB may scan and lock the whole

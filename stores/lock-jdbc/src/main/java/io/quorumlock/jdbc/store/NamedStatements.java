@@ -3,7 +3,6 @@ package io.quorumlock.jdbc.store;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.regex.Pattern;
 
 /**
  * Prepares statements on a MariaDB server with {@code PREPARE}. By default, the driver
@@ -11,9 +10,6 @@ import java.util.regex.Pattern;
  * operation.
  */
 final class NamedStatements {
-
-	/** The classes of SQL states for a lost connection, and for a deadlock. */
-	private static final Pattern UNRELATED = Pattern.compile("(08|40).*");
 
 	private final SqlRunner runner;
 
@@ -37,7 +33,7 @@ final class NamedStatements {
 				return this.runner.prepare(call(statement, values.length), values).executeUpdate();
 			}
 			catch (SQLException ex) {
-				if (LockedRows.isTimeout(ex) || UNRELATED.matcher(String.valueOf(ex.getSQLState())).matches()) {
+				if (SqlRunner.isTransient(ex)) {
 					throw ex;
 				}
 			}

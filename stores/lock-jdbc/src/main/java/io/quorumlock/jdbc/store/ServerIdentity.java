@@ -123,9 +123,7 @@ final class ServerIdentity {
 	 * help, unlike after a timeout, a deadlock or a lost connection.
 	 */
 	static boolean isRefusal(SQLException failure) {
-		String state = String.valueOf(failure.getSQLState());
-		return !LockedRows.isTimeout(failure) && !state.startsWith("40") && !state.startsWith("08")
-				&& !state.startsWith("57");
+		return !SqlRunner.isTransient(failure) && !String.valueOf(failure.getSQLState()).startsWith("57");
 	}
 
 }

@@ -43,7 +43,7 @@ public final class SessionOverrides implements AutoCloseable {
 
 	public static SessionOverrides override(Connection connection, Dialect dialect) throws SQLException {
 		SessionOverrides settings = new SessionOverrides(connection, dialect);
-		if (dialect == Dialect.MYSQL || dialect == Dialect.MARIADB) {
+		if (dialect.isMySqlOrMariaDb()) {
 			settings.overrideVariables();
 		}
 		return settings;

@@ -123,6 +123,15 @@ final class SqlRunner {
 		return String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT);
 	}
 
+	/**
+	 * Returns whether a failure is a timeout, a deadlock or a lost connection, and so
+	 * does not show that the server refuses the statement.
+	 */
+	static boolean isTransient(SQLException failure) {
+		String state = String.valueOf(failure.getSQLState());
+		return LockedRows.isTimeout(failure) || state.startsWith("40") || state.startsWith("08");
+	}
+
 	/** A statement as it is sent to this database. */
 	String sql(String statement) {
 		String sql = Schema.withPrefix(this.prefix, this.dialect.adapt(statement));

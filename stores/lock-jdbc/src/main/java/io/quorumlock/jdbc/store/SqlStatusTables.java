@@ -59,8 +59,6 @@ class SqlStatusTables implements StatusTables {
 
 	final SqlRunner runner;
 
-	final String nowMillis;
-
 	private final String read;
 
 	private final String changeIncarnation;
@@ -71,7 +69,6 @@ class SqlStatusTables implements StatusTables {
 	SqlStatusTables(SqlLeaseTables tables, LeaseStatements sql) {
 		this.tables = tables;
 		this.runner = tables.runner;
-		this.nowMillis = "(" + this.runner.dialect.clockMicros() + ") / 1000";
 		this.read = sql.readWith(METADATA_COLUMNS, METADATA_JOIN);
 		this.changeIncarnation = sql.changeIncarnation;
 	}
@@ -175,7 +172,8 @@ class SqlStatusTables implements StatusTables {
 		TableLock lock = this.tables.instances().lock();
 		try {
 			return this.hasInstances && (lock.blocksReads() || exist("select count(*) from lock_instance i where "
-					+ IS_MEMBER + " and i.expires_at > " + this.nowMillis + " and " + condition, values));
+					+ IS_MEMBER + " and i.expires_at > " + this.runner.dialect.clockMillis() + " and " + condition,
+					values));
 		}
 		catch (SQLException ex) {
 			lock.requireTimeout(ex);

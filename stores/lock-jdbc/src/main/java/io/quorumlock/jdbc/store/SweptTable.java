@@ -142,7 +142,7 @@ final class SweptTable implements AutoCloseable {
 		statement.setFetchSize(0);
 		PlainSql.bind(statement, values);
 		try (PostgresAutosave ignored = PostgresAutosave.suspend(this.connection, this.dialect)) {
-			if (this.dialect == Dialect.MYSQL || this.dialect == Dialect.MARIADB) {
+			if (this.dialect.isMySqlOrMariaDb()) {
 				ClientTimeout.execute(statement, SECONDS);
 			}
 			else {
