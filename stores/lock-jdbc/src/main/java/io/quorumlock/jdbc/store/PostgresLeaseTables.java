@@ -243,21 +243,6 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	String withMessages(String statement) {
-		return "with changed as (" + statement + " returning 1) select pg_notify(m.channel, m.text) "
-				+ "from changed, unnest(?::text[], ?::text[]) as m(channel, text)";
-	}
-
-	@Override
-	boolean changeAndPublish(SqlCall statement, int parameter, List<NodeDecision.Message> messages)
-			throws SQLException {
-		setMessages(statement, parameter, messages);
-		try (ResultSet published = statement.executeQuery()) {
-			return published.next();
-		}
-	}
-
-	@Override
 	public void publish(List<NodeDecision.Message> messages) throws SQLException {
 		SqlCall statement = this.runner
 			.prepare("select pg_notify(m.channel, m.text) from unnest(?::text[], ?::text[]) as m(channel, text)");
@@ -360,9 +345,24 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	public boolean change(NameChange change, @Nullable Asker asker, List<NodeDecision.Message> messages)
 			throws SQLException {
-		return (this.logged.table().isUsable() && change.changesValues()) ? this.savedValues
-			.changeBoth(this.sql.change(change, asker != null), this.batches.values(change, asker).toArray())
-				: super.change(change, asker, messages);
+		boolean changesCopy = this.logged.table().isUsable() && change.changesValues();
+		if (!changesCopy && messages.isEmpty()) {
+			return super.change(change, asker, messages);
+		}
+		String update = this.sql.change(change, asker != null);
+		Object[] values = this.batches.values(change, asker).toArray();
+		return changesCopy ? this.savedValues.changeBoth(update, values) : changeAndPublish(update, values, messages);
+	}
+
+	private boolean changeAndPublish(String update, Object[] values, List<NodeDecision.Message> messages)
+			throws SQLException {
+		SqlCall call = this.runner.prepare("with changed as (" + update + " returning 1) select "
+				+ "pg_notify(m.channel, m.text) from changed, unnest(?::text[], ?::text[]) as m(channel, text)",
+				values);
+		setMessages(call, values.length + 1, messages);
+		try (ResultSet published = call.executeQuery()) {
+			return published.next();
+		}
 	}
 
 	/** Every grant needs a session of its incarnation, so the tokens are raised here. */

@@ -389,32 +389,13 @@ public class SqlLeaseTables implements LeaseTables {
 	@Override
 	public boolean change(NameChange change, @Nullable Asker asker, List<NodeDecision.Message> messages)
 			throws SQLException {
-		String statement = this.sql.change(change, asker != null);
-		List<@Nullable Object> values = this.batches.values(change, asker);
-		return messages.isEmpty() ? this.runner.prepare(statement, values.toArray()).executeUpdate() > 0
-				: changeAndPublish(this.runner.prepare(withMessages(statement), values.toArray()), values.size() + 1,
-						messages);
+		Object[] values = this.batches.values(change, asker).toArray();
+		return this.runner.prepare(this.sql.change(change, asker != null), values).executeUpdate() > 0;
 	}
 
 	@Override
 	public List<NameChange> changeAll(List<NameChange> changes, @Nullable Asker asker) throws SQLException {
 		return this.batches.change(changes, asker);
-	}
-
-	/**
-	 * Extends a change so that it publishes messages too, if the database can do that.
-	 */
-	String withMessages(String statement) {
-		return statement;
-	}
-
-	boolean changeAndPublish(SqlCall statement, int parameter, List<NodeDecision.Message> messages)
-			throws SQLException {
-		boolean changed = statement.executeUpdate() > 0;
-		if (changed) {
-			publish(messages);
-		}
-		return changed;
 	}
 
 	@Override
