@@ -9,18 +9,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.RedisNoScriptException;
 import io.lettuce.core.ScriptOutputType;
-import io.lettuce.core.StatefulRedisConnectionImpl;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.NestedMultiOutput;
 import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
-import io.lettuce.core.protocol.ProtocolVersion;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
@@ -135,14 +131,7 @@ final class NodeConnection implements ServerConnection {
 	 */
 	CompletionStage<Void> start(String node, RedisServers servers, Duration limit, @Nullable NodeConnection former,
 			boolean hasSentinels) {
-		this.connection.addListener(new RedisConnectionStateListener() {
-
-			@Override
-			public void onRedisDisconnected(RedisChannelHandler<?, ?> lost) {
-				NodeConnection.this.thread.runOrQueue(() -> end("connection lost"));
-			}
-
-		});
+		LettuceConnections.onDisconnect(this.connection, () -> this.thread.runOrQueue(() -> end("connection lost")));
 		CompletionStage<Void> handshake = this.thread
 			.bring(Handshake.perform(this.connection.async(), this.key, node, this.settings, servers))
 			.thenCompose((id) -> {
@@ -458,13 +447,7 @@ final class NodeConnection implements ServerConnection {
 			if (this.onEnd != null) {
 				this.onEnd.run();
 			}
-			lastRequest.whenComplete((answer, failure) -> {
-				// A lost connection has to be closed too, or the client would keep it
-				// forever
-				if (!(this.connection instanceof RedisChannelHandler<?, ?> handler && handler.isClosed())) {
-					this.connection.closeAsync();
-				}
-			});
+			lastRequest.whenComplete((answer, failure) -> LettuceConnections.close(this.connection));
 		}
 	}
 
@@ -485,12 +468,7 @@ final class NodeConnection implements ServerConnection {
 	 * otherwise {@code null}.
 	 */
 	@Nullable StatefulRedisPubSubConnection<String, String> forMessages() {
-		return hasPushes(this.connection) ? this.connection : null;
-	}
-
-	static boolean hasPushes(StatefulRedisPubSubConnection<String, String> connection) {
-		return connection instanceof StatefulRedisConnectionImpl<?, ?> known
-				&& known.getConnectionState().getNegotiatedProtocolVersion() == ProtocolVersion.RESP3;
+		return LettuceConnections.hasPushes(this.connection) ? this.connection : null;
 	}
 
 }

@@ -8,14 +8,11 @@ import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.ValueListOutput;
 import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
-import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.UnfitServerException;
@@ -101,22 +98,10 @@ final class SentinelConnection {
 	}
 
 	void start() {
-		this.connection.addListener(new RedisConnectionStateListener() {
-
-			@Override
-			public void onRedisDisconnected(RedisChannelHandler<?, ?> ignored) {
-				SentinelConnection.this.thread.later(() -> end(NodeProblem.unreachable("connection lost")));
-			}
-
-		});
-		this.connection.addListener(new RedisPubSubAdapter<>() {
-
-			@Override
-			public void message(String channel, String message) {
-				SentinelConnection.this.thread.later(() -> heard(channel, message));
-			}
-
-		});
+		LettuceConnections.onDisconnect(this.connection,
+				() -> this.thread.later(() -> end(NodeProblem.unreachable("connection lost"))));
+		LettuceConnections.onMessage(this.connection,
+				(channel, message) -> this.thread.later(() -> heard(channel, message)));
 		check();
 	}
 
@@ -177,7 +162,7 @@ final class SentinelConnection {
 	}
 
 	private CompletionStage<Void> ask() {
-		if (this.hearsSwitch && !NodeConnection.hasPushes(this.connection)) {
+		if (this.hearsSwitch && !LettuceConnections.hasPushes(this.connection)) {
 			// Without RESP3, a subscriber may ask nothing else
 			return send(() -> this.connection.async().ping()).thenRun(() -> {
 			});
@@ -211,14 +196,10 @@ final class SentinelConnection {
 		}
 	}
 
-	@SuppressWarnings("FutureReturnValueIgnored")
 	void close() {
 		this.ended = true;
 		cancelTimer();
-		// A lost connection has to be closed too, or the client would keep it forever
-		if (!(this.connection instanceof RedisChannelHandler<?, ?> handler && handler.isClosed())) {
-			this.connection.closeAsync();
-		}
+		LettuceConnections.close(this.connection);
 	}
 
 	private void cancelTimer() {

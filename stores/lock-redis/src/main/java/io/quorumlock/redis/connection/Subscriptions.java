@@ -5,13 +5,10 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import io.lettuce.core.RedisChannelHandler;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandExecutionException;
-import io.lettuce.core.RedisConnectionStateListener;
 import io.lettuce.core.RedisFuture;
 import io.lettuce.core.codec.StringCodec;
-import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.pubsub.api.async.RedisPubSubAsyncCommands;
 import io.quorumlock.node.connection.FailureLog;
@@ -184,22 +181,9 @@ final class Subscriptions {
 	}
 
 	private void addListeners(StatefulRedisPubSubConnection<String, String> connected) {
-		connected.addListener(new RedisConnectionStateListener() {
-
-			@Override
-			public void onRedisDisconnected(RedisChannelHandler<?, ?> ignored) {
-				Subscriptions.this.thread.runOrQueue(() -> lost(connected));
-			}
-
-		});
-		connected.addListener(new RedisPubSubAdapter<>() {
-
-			@Override
-			public void message(String channel, String message) {
-				Subscriptions.this.thread.runOrQueue(() -> deliver(channel, message));
-			}
-
-		});
+		LettuceConnections.onDisconnect(connected, () -> this.thread.runOrQueue(() -> lost(connected)));
+		LettuceConnections.onMessage(connected,
+				(channel, message) -> this.thread.runOrQueue(() -> deliver(channel, message)));
 	}
 
 	private void begin(StatefulRedisPubSubConnection<String, String> connected) {
@@ -297,7 +281,6 @@ final class Subscriptions {
 		}
 	}
 
-	@SuppressWarnings("FutureReturnValueIgnored")
 	private void drop() {
 		this.detector.stop();
 		if (this.ping != null) {
@@ -306,10 +289,8 @@ final class Subscriptions {
 		}
 		StatefulRedisPubSubConnection<String, String> former = this.connection;
 		this.connection = null;
-		// A lost connection has to be closed too, or the client would keep it forever
-		if (former != null && former != this.shared
-				&& !(former instanceof RedisChannelHandler<?, ?> handler && handler.isClosed())) {
-			former.closeAsync();
+		if (former != null && former != this.shared) {
+			LettuceConnections.close(former);
 		}
 	}
 
