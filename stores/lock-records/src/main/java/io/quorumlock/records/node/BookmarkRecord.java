@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 
 import io.quorumlock.node.worker.CleanupBookmark;
-import io.quorumlock.records.node.RecordStore.Clock;
 import io.quorumlock.records.node.RecordStore.Reading;
 import io.quorumlock.records.node.RecordStore.Stored;
 import io.quorumlock.records.node.RecordStore.Write;
@@ -31,7 +30,8 @@ final class BookmarkRecord {
 	Optional<String> claim(Duration claim) {
 		Reading reading = read();
 		CleanupBookmark found = parse(reading.records().get(RecordKeys.BOOKMARK));
-		boolean isTaken = !found.isClaimed(nowMillis(reading), claim) && write(found.next(), claim, reading);
+		boolean isTaken = !found.isClaimed(reading.roughMillis(this.ticker), claim)
+				&& write(found.next(), claim, reading);
 		return isTaken ? Optional.of(found.next()) : Optional.empty();
 	}
 
@@ -51,14 +51,8 @@ final class BookmarkRecord {
 	private boolean write(String next, Duration claim, Reading reading) {
 		Stored former = reading.records().get(RecordKeys.BOOKMARK);
 		Write write = new Write(RecordKeys.BOOKMARK, (former != null) ? former.version() : null,
-				RecordCodec.join(List.of(next, nowMillis(reading) + claim.toMillis())));
-		return reading.records().containsKey(RecordStore.MARKER)
-				&& !this.store.write(List.of(write), List.of()).versions().isEmpty();
-	}
-
-	private long nowMillis(Reading reading) {
-		Clock clock = reading.clock();
-		return ((clock != null) ? clock.micros() : this.ticker.wallMicros()) / 1000;
+				RecordCodec.join(List.of(next, reading.roughMillis(this.ticker) + claim.toMillis())));
+		return reading.records().containsKey(RecordStore.MARKER) && RecordStoreAccess.writeOne(this.store, write);
 	}
 
 	private static CleanupBookmark parse(@Nullable Stored stored) {

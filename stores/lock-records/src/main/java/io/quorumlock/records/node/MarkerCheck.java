@@ -1,7 +1,6 @@
 package io.quorumlock.records.node;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Consumer;
 
 import io.quorumlock.QuarantineCause;
@@ -12,7 +11,6 @@ import io.quorumlock.records.node.RecordStore.Clock;
 import io.quorumlock.records.node.RecordStore.Reading;
 import io.quorumlock.records.node.RecordStore.Stored;
 import io.quorumlock.records.node.RecordStore.Write;
-import io.quorumlock.records.node.RecordStore.Written;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,13 +184,12 @@ final class MarkerCheck {
 
 	private void begin(@Nullable String version, Incarnation next, Clock clock) {
 		if (write(version, StoredMarker.first(next, clock.name()))) {
-			this.messages.accept(new Message(Incarnation.CHANNEL, "born"));
+			this.messages.accept(new Message(Incarnation.CHANNEL, Incarnation.BORN));
 		}
 	}
 
 	private boolean write(@Nullable String version, StoredMarker marker) {
-		Written written = this.store.write(List.of(new Write(RecordStore.MARKER, version, marker.text())), List.of());
-		return !written.versions().isEmpty();
+		return RecordStoreAccess.writeOne(this.store, new Write(RecordStore.MARKER, version, marker.text()));
 	}
 
 	/**

@@ -57,7 +57,7 @@ final class QuarantineTimer {
 	}
 
 	private boolean write(Write write) {
-		return !this.store.write(List.of(write), List.of()).versions().isEmpty();
+		return RecordStoreAccess.writeOne(this.store, write);
 	}
 
 }

@@ -5,13 +5,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.node.set.RegistryRules;
-import io.quorumlock.records.node.RecordStore.Clock;
 import io.quorumlock.records.node.RecordStore.Reading;
 import io.quorumlock.records.node.RecordStore.Stored;
 import io.quorumlock.records.node.RecordStore.Write;
@@ -109,13 +109,11 @@ public final class RecordInstances {
 	 * still counts, by the ids of the members in the namespace of the given member.
 	 */
 	Map<String, Duration> residents(Member self) {
-		String prefix = prefix(self);
 		long now = nowMillis(read(self));
 		Map<String, Duration> residents = new LinkedHashMap<>();
-		RecordStoreAccess.forEach(this.store, prefix, (key, stored) -> {
-			Entry entry = Entry.of(stored);
-			if (entry != null && !entry.isElsewhere() && entry.expiresAt() > now) {
-				residents.put(key.substring(prefix.length()), Duration.ofMillis(entry.expiresAt() - now));
+		forEachUnexpired(self, now, (id, entry) -> {
+			if (!entry.isElsewhere()) {
+				residents.put(id, Duration.ofMillis(entry.expiresAt() - now));
 			}
 		});
 		return residents;
@@ -205,28 +203,32 @@ public final class RecordInstances {
 	}
 
 	private Map<String, PeerNodeSet> registered(Member self, Reading reading) {
-		String prefix = prefix(self);
-		long now = nowMillis(reading);
 		Map<String, PeerNodeSet> registered = new LinkedHashMap<>();
-		RecordStoreAccess.forEach(this.store, prefix, (key, stored) -> {
-			String id = key.substring(prefix.length());
-			Entry entry = Entry.of(stored);
-			if (entry != null && entry.expiresAt() > now) {
-				PeerNodeSet nodes = PeerNodeSet.read(id, entry.nodes());
-				registered.put(id, entry.isElsewhere() ? nodes.foundElsewhere() : nodes);
-			}
+		forEachUnexpired(self, nowMillis(reading), (id, entry) -> {
+			PeerNodeSet nodes = PeerNodeSet.read(id, entry.nodes());
+			registered.put(id, entry.isElsewhere() ? nodes.foundElsewhere() : nodes);
 		});
 		return registered;
 	}
 
+	/** Passes on the entries in the namespace of a member, with their ids. */
+	private void forEachUnexpired(Member self, long now, BiConsumer<String, Entry> consumer) {
+		String prefix = prefix(self);
+		RecordStoreAccess.forEach(this.store, prefix, (key, stored) -> {
+			Entry entry = Entry.of(stored);
+			if (entry != null && entry.expiresAt() > now) {
+				consumer.accept(key.substring(prefix.length()), entry);
+			}
+		});
+	}
+
 	/** An entry lasts for minutes, so any clock of the store is exact enough. */
 	private long nowMillis(Reading reading) {
-		Clock clock = reading.clock();
-		return ((clock != null) ? clock.micros() : this.ticker.wallMicros()) / 1000;
+		return reading.roughMillis(this.ticker);
 	}
 
 	private boolean write(Write write) {
-		return !this.store.write(List.of(write), List.of()).versions().isEmpty();
+		return RecordStoreAccess.writeOne(this.store, write);
 	}
 
 	private static String prefix(Member member) {

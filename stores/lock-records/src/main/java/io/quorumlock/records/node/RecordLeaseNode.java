@@ -103,7 +103,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 		long present = current.checkMarker();
 		if (present != this.incarnation) {
 			this.incarnation = present;
-			this.receiver.deliver(new Message(Incarnation.CHANNEL, "born"));
+			this.receiver.deliver(new Message(Incarnation.CHANNEL, Incarnation.BORN));
 		}
 	}
 

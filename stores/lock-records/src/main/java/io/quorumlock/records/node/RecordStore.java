@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
+import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -153,6 +154,12 @@ public interface RecordStore extends AutoCloseable {
 	 * @param clock the time at which the store read the records, if it is known
 	 */
 	record Reading(Map<String, Stored> records, String origin, @Nullable Clock clock) {
+
+		/** Returns the time by any clock of the store, or else by the instance's. */
+		long roughMillis(Ticker ticker) {
+			return ((this.clock != null) ? this.clock.micros() : ticker.wallMicros()) / 1000;
+		}
+
 	}
 
 	/**

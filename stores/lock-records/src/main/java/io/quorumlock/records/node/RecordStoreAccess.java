@@ -148,6 +148,11 @@ final class RecordStoreAccess {
 		}
 	}
 
+	/** Makes one write that bypasses the cache, and returns whether it was made. */
+	static boolean writeOne(RecordStore store, Write write) {
+		return !store.write(List.of(write), List.of()).versions().isEmpty();
+	}
+
 	/** Passes all records whose keys have a prefix to a consumer, page by page. */
 	static void forEach(RecordStore store, String prefix, BiConsumer<String, Stored> consumer) {
 		String after = "";
