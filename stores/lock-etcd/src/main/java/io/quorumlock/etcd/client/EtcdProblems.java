@@ -26,6 +26,12 @@ final class EtcdProblems {
 
 	private static final Pattern ETCD_ERROR = Pattern.compile("etcdserver: ([a-zA-Z ,:-]{1,120})");
 
+	private static final String TOO_LARGE = "etcd has refused a request as too large. Set its --max-request-bytes to "
+			+ "at least 1572864";
+
+	private static final String NEW_LEADER = "etcd has elected another leader. If that happens often, check the disks "
+			+ "of the members and the network between them";
+
 	private static final List<Known> KNOWN = List.of(
 			new Known("authentication failed", Kind.CREDENTIALS,
 					"etcd has rejected the user name or the password. Check lock.etcd.username and lock.etcd.password"),
@@ -40,10 +46,8 @@ final class EtcdProblems {
 							+ "disarm', and start etcd with --auto-compaction-retention"),
 			new Known("too many operations", Kind.REFUSED,
 					"etcd allows too few operations in a transaction. Set its --max-txn-ops to at least 128"),
-			new Known("request is too large", Kind.REFUSED,
-					"etcd has refused a request as too large. Set its --max-request-bytes to at least 1572864"),
-			new Known("larger than max", Kind.REFUSED,
-					"etcd has refused a request as too large. Set its --max-request-bytes to at least 1572864"),
+			new Known("request is too large", Kind.REFUSED, TOO_LARGE),
+			new Known("larger than max", Kind.REFUSED, TOO_LARGE),
 			new Known("corrupt cluster", Kind.REFUSED,
 					"etcd has found that the data of its members differ (CORRUPT). Replace the member that 'etcdctl "
 							+ "alarm list' names, and run 'etcdctl alarm disarm'"),
@@ -58,9 +62,7 @@ final class EtcdProblems {
 							+ "of its members are running"),
 			new Known("no leader", Kind.UNREACHABLE,
 					"etcd has no leader. Check that a majority of its members are running and can reach each other"),
-			new Known("leader changed", Kind.UNREACHABLE,
-					"etcd has elected another leader. If that happens often, "
-							+ "check the disks of the members and the network between them"),
+			new Known("leader changed", Kind.UNREACHABLE, NEW_LEADER),
 			new Known("request timed out", Kind.SILENT,
 					"etcd could not complete the request in time. Check its disks, and that a majority of its "
 							+ "members are running"));
@@ -201,8 +203,7 @@ final class EtcdProblems {
 	}
 
 	static RecordStoreException newLeader() {
-		return failure(Kind.UNREACHABLE, "etcd has elected another leader. If that happens often, check the disks of "
-				+ "the members and the network between them");
+		return failure(Kind.UNREACHABLE, NEW_LEADER);
 	}
 
 	static RecordStoreException malformed(@Nullable Throwable cause) {

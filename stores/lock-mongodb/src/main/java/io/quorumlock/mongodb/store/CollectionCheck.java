@@ -3,7 +3,6 @@ package io.quorumlock.mongodb.store;
 import java.util.ArrayList;
 import java.util.concurrent.TimeUnit;
 
-import com.mongodb.MongoServerException;
 import com.mongodb.client.ClientSession;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
@@ -82,25 +81,17 @@ final class CollectionCheck {
 			.first() != null) {
 			throw refusal("has documents that the lock library has not written, and is left as it is");
 		}
-		if (hasForeignIndex()) {
+		// Locks do not need the right to list indexes
+		if (MongoFailures.unlessForbidden(this::hasForeignIndex, () -> false)) {
 			throw refusal("has an index for other documents than those of locks, and is left as it is");
 		}
 	}
 
 	private boolean hasForeignIndex() {
-		try {
-			return this.records.listIndexes(this.session, BsonDocument.class)
-				.into(new ArrayList<>())
-				.stream()
-				.anyMatch((index) -> !RecordDocuments.FIELDS.containsAll(index.getDocument("key").keySet()));
-		}
-		catch (MongoServerException ex) {
-			// Locks do not need the right to list indexes
-			if (!MongoFailures.isForbidden(ex)) {
-				throw ex;
-			}
-			return false;
-		}
+		return this.records.listIndexes(this.session, BsonDocument.class)
+			.into(new ArrayList<>())
+			.stream()
+			.anyMatch((index) -> !RecordDocuments.FIELDS.containsAll(index.getDocument("key").keySet()));
 	}
 
 	private String name() {

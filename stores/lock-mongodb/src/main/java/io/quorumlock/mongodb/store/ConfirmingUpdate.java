@@ -61,17 +61,11 @@ final class ConfirmingUpdate {
 		}
 		// The server would have to plan a query that also names the version. Comparing it
 		// in a pipeline saves a third of the time
-		BsonDocument isUnchanged = operator("$eq", new BsonString("$v"), literal(new BsonString(former)));
-		BsonDocument next = operator("$cond", isUnchanged, literal(fields), new BsonString("$$ROOT"));
+		BsonDocument isUnchanged = RecordDocuments.operator("$eq", new BsonString("$v"),
+				RecordDocuments.literal(new BsonString(former)));
+		BsonDocument next = RecordDocuments.operator("$cond", isUnchanged, RecordDocuments.literal(fields),
+				new BsonString("$$ROOT"));
 		return statement.append("u", new BsonArray(List.of(new BsonDocument("$replaceWith", next))));
-	}
-
-	private static BsonDocument operator(String name, BsonValue... arguments) {
-		return new BsonDocument(name, new BsonArray(List.of(arguments)));
-	}
-
-	private static BsonDocument literal(BsonValue value) {
-		return new BsonDocument("$literal", value);
 	}
 
 	/**

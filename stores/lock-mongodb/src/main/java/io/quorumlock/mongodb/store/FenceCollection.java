@@ -3,9 +3,7 @@ package io.quorumlock.mongodb.store;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 
-import com.mongodb.MongoServerException;
 import com.mongodb.client.MongoCollection;
 import com.mongodb.client.MongoDatabase;
 import com.mongodb.client.model.Filters;
@@ -82,19 +80,18 @@ final class FenceCollection {
 
 	private boolean has(Bson documents) {
 		// The fence itself needs no right to read, but an update counts what it matches
-		return unlessForbidden(
+		return MongoFailures.unlessForbidden(
 				() -> this.collection.find(documents).projection(Projections.include("_id")).first() != null,
 				() -> this.collection.updateMany(documents, NO_CHANGE).getMatchedCount() > 0);
 	}
 
 	/** Judges a missing or empty collection, as far as the user may look at it. */
 	private boolean isSetUpForNothingElse() {
-		BsonDocument options = unlessForbidden(this::options, BsonDocument::new);
+		BsonDocument options = MongoFailures.unlessForbidden(this::options, BsonDocument::new);
 		if (options.containsKey("viewOn") || options.containsKey("timeseries")) {
 			return false;
 		}
-		List<BsonDocument> indexes = unlessForbidden(
-				() -> this.collection.listIndexes(BsonDocument.class).into(new ArrayList<>()), List::of);
+		List<BsonDocument> indexes = MongoFailures.unlessForbidden(this::indexes, List::of);
 		if (indexes.stream().anyMatch(FenceCollection::isOwnIndex)) {
 			return true;
 		}
@@ -115,7 +112,7 @@ final class FenceCollection {
 	}
 
 	private void createIndex() {
-		unlessForbidden(
+		MongoFailures.unlessForbidden(
 				() -> this.collection.createIndex(Indexes.ascending("usedAt"),
 						new IndexOptions().expireAfter(RETENTION_SECONDS, TimeUnit.SECONDS)),
 				this::checkWithoutCreating);
@@ -125,10 +122,7 @@ final class FenceCollection {
 	private boolean checkWithoutCreating() {
 		// The update matches nothing, and fails if the user may not write
 		this.collection.updateOne(Filters.eq("_id", ""), NO_CHANGE);
-		boolean mayExist = unlessForbidden(() -> this.collection.listIndexes(BsonDocument.class)
-			.into(new ArrayList<>())
-			.stream()
-			.anyMatch((index) -> index.containsKey("expireAfterSeconds")), () -> true);
+		boolean mayExist = MongoFailures.unlessForbidden(this::hasExpiringIndex, () -> true);
 		if (!mayExist) {
 			logger.warn("Old documents are not removed from the collection '{}' in the database '{}', so it keeps "
 					+ "growing. The user may not create the index that removes them. Grant the action 'createIndex' on "
@@ -137,16 +131,12 @@ final class FenceCollection {
 		return mayExist;
 	}
 
-	private static <T> T unlessForbidden(Supplier<T> request, Supplier<T> otherwise) {
-		try {
-			return request.get();
-		}
-		catch (MongoServerException ex) {
-			if (!MongoFailures.isForbidden(ex)) {
-				throw ex;
-			}
-			return otherwise.get();
-		}
+	private boolean hasExpiringIndex() {
+		return indexes().stream().anyMatch((index) -> index.containsKey("expireAfterSeconds"));
+	}
+
+	private List<BsonDocument> indexes() {
+		return this.collection.listIndexes(BsonDocument.class).into(new ArrayList<>());
 	}
 
 }

@@ -6,6 +6,7 @@ import java.security.cert.CertificateException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import javax.net.ssl.SSLHandshakeException;
 
@@ -49,6 +50,14 @@ final class MongoFailures {
 					+ "with 'replicaSet' and without 'directConnection'");
 
 	static final NodeProblem CLOSED = NodeProblem.unreachable("the connection to MongoDB is closed");
+
+	static final NodeProblem LOST = NodeProblem.unreachable("the connection to MongoDB was lost");
+
+	private static final NodeProblem SILENT = NodeProblem
+		.silent("MongoDB did not answer in time; check its load and the network");
+
+	private static final NodeProblem OTHER_REPLICA_SET = new NodeProblem(Kind.REFUSED,
+			"no MongoDB server in the URI belongs to the expected replica set; check 'replicaSet' and the hosts");
 
 	private static final int UNAUTHORIZED = 13;
 
@@ -120,7 +129,7 @@ final class MongoFailures {
 		}
 		if (failure instanceof MongoConnectionPoolClearedException
 				|| failure instanceof MongoServerUnavailableException) {
-			return NodeProblem.unreachable("the connection to MongoDB was lost");
+			return LOST;
 		}
 		if (failure instanceof MongoServerException answer) {
 			return ofAnswer(answer);
@@ -145,23 +154,14 @@ final class MongoFailures {
 		}
 		Optional<NodeProblem> otherSet = this.otherSets.problem();
 		if (otherSet.isPresent() || servers.isEmpty()) {
-			return otherSet.orElseGet(MongoFailures::otherReplicaSet);
+			return otherSet.orElse(OTHER_REPLICA_SET);
 		}
 		return servers.stream()
 			.map(ServerDescription::getException)
 			.filter(Objects::nonNull)
 			.map(this::ofConnection)
 			.findFirst()
-			.orElseGet(MongoFailures::silent);
-	}
-
-	private static NodeProblem otherReplicaSet() {
-		return new NodeProblem(Kind.REFUSED,
-				"no MongoDB server in the URI belongs to the expected replica set; check 'replicaSet' and the hosts");
-	}
-
-	private static NodeProblem silent() {
-		return NodeProblem.silent("MongoDB did not answer in time; check its load and the network");
+			.orElse(SILENT);
 	}
 
 	private NodeProblem ofConnection(Throwable failure) {
@@ -177,7 +177,7 @@ final class MongoFailures {
 						+ "uses TLS, and whether it requires a client certificate");
 			}
 			if (cause instanceof SocketTimeoutException) {
-				return silent();
+				return SILENT;
 			}
 			if (cause instanceof UnknownHostException) {
 				return NodeProblem.unreachable("the host name of a MongoDB server is unknown; the names in the URI "
@@ -185,7 +185,7 @@ final class MongoFailures {
 						+ "set with one member in a container, add 'directConnection=true' to the URI");
 			}
 			if (cause instanceof MongoConfigurationException) {
-				return otherReplicaSet();
+				return OTHER_REPLICA_SET;
 			}
 		}
 		if (failure instanceof MongoSocketOpenException) {
@@ -218,6 +218,19 @@ final class MongoFailures {
 					"the cluster has used up its space quota in Atlas; delete data, or choose a larger tier");
 		}
 		return ErrorCodes.problem(code, answer.getErrorCodeName());
+	}
+
+	/** Sends a request, or falls back if the user lacks the right to it. */
+	static <T> T unlessForbidden(Supplier<T> request, Supplier<T> otherwise) {
+		try {
+			return request.get();
+		}
+		catch (MongoServerException ex) {
+			if (!isForbidden(ex)) {
+				throw ex;
+			}
+			return otherwise.get();
+		}
 	}
 
 	static boolean isForbidden(MongoServerException answer) {

@@ -31,7 +31,6 @@ import com.mongodb.client.model.InsertOneModel;
 import com.mongodb.client.model.ReplaceOneModel;
 import com.mongodb.client.model.ReplaceOptions;
 import com.mongodb.client.model.WriteModel;
-import io.quorumlock.node.NodeProblem;
 import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.records.node.RecordStore.Clock;
 import io.quorumlock.records.node.RecordStore.ExpectedMarker;
@@ -280,7 +279,7 @@ final class RecordCollection {
 	private void checkSameProcess() {
 		ServerAddress server = this.singleServer;
 		if (server != null && !this.client.processOfPrimary(server).equals(this.processAtStart)) {
-			throw MongoFailures.exception(NodeProblem.unreachable("the connection to MongoDB was lost"));
+			throw MongoFailures.exception(MongoFailures.LOST);
 		}
 	}
 

@@ -50,14 +50,18 @@ final class RecordDocuments {
 			keys.add(new BsonString(key));
 			expected.add(new BsonString(version));
 		});
-		BsonDocument place = operator("$indexOfArray", new BsonDocument("$literal", keys), new BsonString("$_id"));
-		BsonDocument version = operator("$arrayElemAt", new BsonDocument("$literal", expected), place);
+		BsonDocument place = operator("$indexOfArray", literal(keys), new BsonString("$_id"));
+		BsonDocument version = operator("$arrayElemAt", literal(expected), place);
 		return new BsonDocument("_id", new BsonDocument("$in", keys)).append("$expr",
 				operator("$eq", new BsonString("$v"), version));
 	}
 
-	private static BsonDocument operator(String name, BsonValue first, BsonValue second) {
-		return new BsonDocument(name, new BsonArray(List.of(first, second)));
+	static BsonDocument operator(String name, BsonValue... arguments) {
+		return new BsonDocument(name, new BsonArray(List.of(arguments)));
+	}
+
+	static BsonDocument literal(BsonValue value) {
+		return new BsonDocument("$literal", value);
 	}
 
 	static BsonDocument fields(String version, String text) {
