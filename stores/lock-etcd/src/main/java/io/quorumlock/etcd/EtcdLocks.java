@@ -68,7 +68,7 @@ public final class EtcdLocks {
 	 * @return the settings
 	 */
 	public static QuorumSettings settings(String namespace, String instanceId) {
-		return RecordLocks.settings(namespace, instanceId);
+		return LockAssembly.defaultsOnDisk(namespace, instanceId);
 	}
 
 }

@@ -89,7 +89,7 @@ public final class MongoLocks {
 	 * @return the settings
 	 */
 	public static QuorumSettings settings(String namespace, String instanceId) {
-		return RecordLocks.settings(namespace, instanceId);
+		return LockAssembly.defaultsOnDisk(namespace, instanceId);
 	}
 
 }

@@ -1,9 +1,9 @@
 package io.quorumlock.spring.autoconfigure.properties;
 
+import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.records.node.RecordLocks;
 import io.quorumlock.time.DefaultTimes;
 import org.junit.jupiter.api.Test;
 
@@ -26,7 +26,7 @@ class DefaultSettingsTests {
 	@Test
 	void propertiesAgreeWithTheDefaultsForAStoreOnDisk() {
 		assertThat(settings(NodeTimings.DATABASE).quorum(1)).isEqualTo(JdbcLocks.settings("shop", "one"))
-			.isEqualTo(RecordLocks.settings("shop", "one"));
+			.isEqualTo(LockAssembly.defaultsOnDisk("shop", "one"));
 	}
 
 	@Test

@@ -63,10 +63,6 @@ final class DatabaseFailure {
 	private DatabaseFailure() {
 	}
 
-	static NodeProblem problem(SQLException failure) {
-		return problem(failure, false);
-	}
-
 	/**
 	 * Describes a failure.
 	 * @param wasReached whether an earlier connection has shown that the URL is right

@@ -30,17 +30,17 @@ class DatabaseFailureTests {
 			08001 | Connection to SSL:5432 refused.                               | UNREACHABLE | no connection
 			""")
 	void refusalOfTheDriverIsNamed(String state, String message, Kind kind, String reason) {
-		NodeProblem problem = DatabaseFailure.problem(new SQLException(message + " p1anted", state));
+		NodeProblem problem = DatabaseFailure.problem(new SQLException(message + " p1anted", state), false);
 		assertThat(problem.kind()).isEqualTo(kind);
 		assertThat(problem.reason()).contains(reason).doesNotContain("p1anted");
 	}
 
 	@Test
 	void encryptedConnectionThatBreaksIsNoProblemOfTls() {
-		assertThat(DatabaseFailure.problem(new SQLException("", "08006", new SSLHandshakeException(""))).kind())
-			.isEqualTo(Kind.TLS);
-		assertThat(DatabaseFailure.problem(new SQLException("", "08006", new SSLException("Connection reset"))).kind())
-			.isEqualTo(Kind.UNREACHABLE);
+		SQLException refused = new SQLException("", "08006", new SSLHandshakeException(""));
+		SQLException broken = new SQLException("", "08006", new SSLException("Connection reset"));
+		assertThat(DatabaseFailure.problem(refused, false).kind()).isEqualTo(Kind.TLS);
+		assertThat(DatabaseFailure.problem(broken, false).kind()).isEqualTo(Kind.UNREACHABLE);
 	}
 
 }

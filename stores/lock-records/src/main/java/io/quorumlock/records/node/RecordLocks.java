@@ -13,15 +13,6 @@ public final class RecordLocks {
 	}
 
 	/**
-	 * Returns the default settings of an engine on such a store.
-	 * @param namespace the same for all instances of an application
-	 * @param instanceId the public id of this instance
-	 */
-	public static QuorumSettings settings(String namespace, String instanceId) {
-		return LockAssembly.defaultsOnDisk(namespace, instanceId);
-	}
-
-	/**
 	 * Connects to a store. A store that does not answer is tried again in the background.
 	 * @param name the name of the node, such as {@code mongodb}
 	 * @return a lock manager, which closes the store when it is closed

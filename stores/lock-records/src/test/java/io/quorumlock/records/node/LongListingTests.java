@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.records.testing.ForwardingStore;
@@ -34,8 +35,8 @@ class LongListingTests {
 				return new Page(Map.of(prefix + pages.incrementAndGet(), new Stored("1", "")), true);
 			}
 		};
-		try (QuorumLockManager manager = RecordLocks.connect("store", endless, RecordLocks.settings("shop", "ann"),
-				RecordNodeSettings.defaults())) {
+		try (QuorumLockManager manager = RecordLocks.connect("store", endless,
+				LockAssembly.defaultsOnDisk("shop", "ann"), RecordNodeSettings.defaults())) {
 			assertThat(manager.engine().monitor().heldLocks().toCompletableFuture().join().complete()).isFalse();
 			// A slow machine reads fewer pages
 			assertThat(pages).hasValueLessThan((int) Duration.ofSeconds(10).dividedBy(PAGE_TIME));

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.records.RecordNodeSettings;
@@ -47,7 +48,7 @@ public final class ShortProcesses {
 	}
 
 	private boolean run(LeaseRequest request) {
-		QuorumSettings usual = RecordLocks.settings("shop", "job");
+		QuorumSettings usual = LockAssembly.defaultsOnDisk("shop", "job");
 		QuorumSettings settings = new QuorumSettings("shop", "job", 1, LEASE, usual.waitTime(), null,
 				usual.nodeTimeout(), usual.drift(), usual.retry())
 			.withStoreTimeout(usual.storeTimeout());
