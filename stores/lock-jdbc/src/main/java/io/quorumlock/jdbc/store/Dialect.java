@@ -127,7 +127,7 @@ public enum Dialect {
 			case POSTGRESQL -> "host(inet_server_addr()) || ' ' || inet_server_port() || ' ' || " + TIMELINE;
 			case MYSQL,
 					MARIADB ->
-				"(select group_concat(left(sha2(variable_value, 256), 16) order by variable_name) " + "from "
+				"(select group_concat(left(sha2(variable_value, 256), 16) order by variable_name) from "
 						+ statusSchema() + ".global_variables where variable_name in "
 						+ "('hostname', 'port', 'datadir', 'server_uuid', 'wsrep_node_address'))";
 			case H2 -> "null";

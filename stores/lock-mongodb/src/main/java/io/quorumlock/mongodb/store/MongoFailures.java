@@ -168,7 +168,7 @@ final class MongoFailures {
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
 			if (cause instanceof CertificateException) {
 				return new NodeProblem(Kind.TLS,
-						"the certificate of MongoDB is not trusted or does not name its " + "host; " + whatMustTrust());
+						"the certificate of MongoDB is not trusted or does not name its host; " + whatMustTrust());
 			}
 		}
 		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
