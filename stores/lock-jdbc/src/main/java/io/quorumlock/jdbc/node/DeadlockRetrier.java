@@ -28,7 +28,7 @@ final class DeadlockRetrier {
 	}
 
 	/** Gives up at the first timeout, because lock operations are waiting. */
-	<T> T briefly(Statements<T> statements) throws SQLException {
+	<T> T runUntilFirstTimeout(Statements<T> statements) throws SQLException {
 		for (int deadlocks = 1;; deadlocks++) {
 			try {
 				return statements.run();
@@ -44,11 +44,11 @@ final class DeadlockRetrier {
 	/**
 	 * Also repeats the statements after a timeout, until the retrier's own time is over.
 	 */
-	<T> T patiently(Statements<T> statements) throws SQLException {
+	<T> T runUntilDeadline(Statements<T> statements) throws SQLException {
 		long giveUpAt = this.ticker.nanos() + this.timeoutNanos;
 		for (int timeouts = 1;; timeouts++) {
 			try {
-				return briefly(statements);
+				return runUntilFirstTimeout(statements);
 			}
 			catch (SQLException ex) {
 				if (!DatabaseFailure.isLocked(ex)

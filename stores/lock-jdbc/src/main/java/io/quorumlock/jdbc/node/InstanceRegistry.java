@@ -83,10 +83,10 @@ final class InstanceRegistry {
 	 */
 	<T> T prepare(DeadlockRetrier.Statements<T> statements, T ifLocked) throws SQLException {
 		if (!this.hasRegistered) {
-			return patiently(statements);
+			return runUntilDeadline(statements);
 		}
 		try {
-			return this.retrier.briefly(statements);
+			return this.retrier.runUntilFirstTimeout(statements);
 		}
 		catch (SQLException ex) {
 			this.lock.requireTimeout(ex);
@@ -95,9 +95,9 @@ final class InstanceRegistry {
 		}
 	}
 
-	private <T> T patiently(DeadlockRetrier.Statements<T> statements) throws SQLException {
+	private <T> T runUntilDeadline(DeadlockRetrier.Statements<T> statements) throws SQLException {
 		try {
-			return this.retrier.patiently(statements);
+			return this.retrier.runUntilDeadline(statements);
 		}
 		catch (SQLException ex) {
 			throw DatabaseFailure.isLocked(ex) ? UnusableTablesException.forNow(this.blockedReason, ex) : ex;
@@ -113,13 +113,13 @@ final class InstanceRegistry {
 	RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) throws SQLException {
 		boolean writes = own != null;
 		if (!this.hasRegistered) {
-			RegisteredPeers peers = patiently(() -> ask(self, identity, own));
+			RegisteredPeers peers = runUntilDeadline(() -> ask(self, identity, own));
 			this.hasRegistered = writes;
 			return peers;
 		}
 		if (!(writes ? blocksWrites() : blocksReads())) {
 			try {
-				return this.retrier.briefly(() -> ask(self, identity, own));
+				return this.retrier.runUntilFirstTimeout(() -> ask(self, identity, own));
 			}
 			catch (SQLException ex) {
 				this.lock.requireTimeout(ex);

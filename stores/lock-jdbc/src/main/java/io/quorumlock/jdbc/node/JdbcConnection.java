@@ -162,7 +162,7 @@ final class JdbcConnection implements WorkerConnection {
 		TableSetup setup = new TableSetup(this.connection, this.dialect, this.tables, settings,
 				this.reconnectState.restoreDetector());
 		try {
-			this.retrier.patiently(() -> join(setup));
+			this.retrier.runUntilDeadline(() -> join(setup));
 		}
 		catch (SQLException ex) {
 			throw DatabaseFailure.isLocked(ex) ? UnusableTablesException.forNow(lockedTables(), ex) : ex;

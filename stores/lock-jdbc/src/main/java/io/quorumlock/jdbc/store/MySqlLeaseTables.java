@@ -95,7 +95,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final NamedStatements named;
 
-	private final MySqlValueWriter savedValues;
+	private final MySqlValueWriter valueWriter;
 
 	private @Nullable MySqlWaits usualWaits;
 
@@ -104,7 +104,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		if (RECONNECTING.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()) {
 			this.runner.bindToSession();
 		}
-		this.savedValues = new MySqlValueWriter(this.runner, this.sql);
+		this.valueWriter = new MySqlValueWriter(this.runner, this.sql);
 		// Only on MariaDB: MySQL takes the parameters from variables, which costs a round
 		// trip
 		this.named = new NamedStatements(this.runner, dialect == Dialect.MARIADB);
@@ -143,7 +143,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	public Set<String> save(List<ValueSaves> saves, Asker asker) throws SQLException {
 		Set<String> saved = new HashSet<>();
 		for (ValueSaves each : saves) {
-			if (this.savedValues.save(each, asker)) {
+			if (this.valueWriter.save(each, asker)) {
 				saved.add(each.name());
 			}
 		}
@@ -179,8 +179,8 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	}
 
 	@Override
-	void marker(Incarnation incarnation, long place) throws SQLException {
-		super.marker(incarnation, place);
+	void writeMarkers(Incarnation incarnation, long place) throws SQLException {
+		super.writeMarkers(incarnation, place);
 		this.runner
 			.prepare("update lock_name set lease = " + this.started + ", token = " + DURABLE + " where name = ''")
 			.executeUpdate();

@@ -103,7 +103,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private final List<String> acquireAndRead;
 
-	private final PostgresValueWriter savedValues;
+	private final PostgresValueWriter valueWriter;
 
 	private final LoggedValues logged;
 
@@ -133,7 +133,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			.mapToObj((i) -> this.acquireOrRelease.get(i) + "; " + ((i == 0) ? this.sql.read : readAll))
 			.toList();
 		ValueTableCheck table = new ValueTableCheck(this.runner);
-		this.savedValues = new PostgresValueWriter(this.runner, this.sql, table);
+		this.valueWriter = new PostgresValueWriter(this.runner, this.sql, table);
 		this.logged = new LoggedValues(this.runner, this.batches, table, keys(), rules);
 		this.lockedValues = new ValueTableLock(this.runner, table);
 		this.maxSkewMicros = rules.maxSkewMicros();
@@ -254,11 +254,11 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		PreparedStatement statement = call.statement();
 		statement.setObject(parameter,
 				messages.stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
-		String[] savedValues = new String[messages.size()];
-		for (int i = 0; i < savedValues.length; i++) {
-			savedValues[i] = NameColumn.message(messages.get(i).text(), this.runner.connection);
+		String[] texts = new String[messages.size()];
+		for (int i = 0; i < texts.length; i++) {
+			texts[i] = NameColumn.message(messages.get(i).text(), this.runner.connection);
 		}
-		statement.setObject(parameter + 1, savedValues);
+		statement.setObject(parameter + 1, texts);
 	}
 
 	@Override
@@ -311,7 +311,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	@Override
 	public Set<String> save(List<ValueSaves> saves, Asker asker) throws SQLException {
-		return this.savedValues.save(saves, asker);
+		return this.valueWriter.save(saves, asker);
 	}
 
 	public LoggedValues loggedValues() {
@@ -327,7 +327,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 * wait behind it.
 	 */
 	public void limitCommits(Duration limit) {
-		this.savedValues.limitCommits(limit);
+		this.valueWriter.limitCommits(limit);
 	}
 
 	@Override
@@ -351,7 +351,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		}
 		String update = this.sql.change(change, asker != null);
 		Object[] values = this.batches.values(change, asker).toArray();
-		return changesCopy ? this.savedValues.changeBoth(update, values) : changeAndPublish(update, values, messages);
+		return changesCopy ? this.valueWriter.changeBoth(update, values) : changeAndPublish(update, values, messages);
 	}
 
 	private boolean changeAndPublish(String update, Object[] values, List<NodeDecision.Message> messages)

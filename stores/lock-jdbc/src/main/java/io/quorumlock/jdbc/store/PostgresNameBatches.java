@@ -39,7 +39,7 @@ final class PostgresNameBatches extends NameBatches {
 	 * Shortens the wait for this transaction only, which also works behind a pooler. The
 	 * name of the setting is split so that it does not receive the prefix of the tables.
 	 */
-	private static final String IMPATIENT = " where (select set_config('lock' || '_timeout', '10ms', true)) <> ''";
+	private static final String SHORT_WAIT = " where (select set_config('lock' || '_timeout', '10ms', true)) <> ''";
 
 	private final String read;
 
@@ -60,7 +60,7 @@ final class PostgresNameBatches extends NameBatches {
 
 	@Override
 	void probeInserts(List<String> names) throws SQLException {
-		add(names, IMPATIENT);
+		add(names, SHORT_WAIT);
 	}
 
 	private void add(List<String> names, String condition) throws SQLException {

@@ -267,7 +267,7 @@ public class SqlLeaseTables implements LeaseTables {
 	@Override
 	public boolean begin(@Nullable Incarnation former, Incarnation next, long longestLeaseMillis,
 			@Nullable NodeMetadata metadata) throws SQLException {
-		return writeMarkerIf(next, metadata, () -> {
+		return writeMarkersIf(next, metadata, () -> {
 			if (former != null) {
 				this.runner.change(this.sql.endIncarnation, former.startedAt());
 			}
@@ -283,14 +283,14 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public boolean adopt(Incarnation incarnation) throws SQLException {
-		return writeMarkerIf(incarnation, null, () -> true);
+		return writeMarkersIf(incarnation, null, () -> true);
 	}
 
 	/**
 	 * Begins an incarnation and writes its markers in one transaction. Does nothing if
 	 * the incarnation has had markers before.
 	 */
-	private boolean writeMarkerIf(Incarnation incarnation, @Nullable NodeMetadata metadata, SqlRunner.Steps beginning)
+	private boolean writeMarkersIf(Incarnation incarnation, @Nullable NodeMetadata metadata, SqlRunner.Steps beginning)
 			throws SQLException {
 		long place = this.server.place();
 		return this.runner.inTransaction(() -> {
@@ -301,7 +301,7 @@ public class SqlLeaseTables implements LeaseTables {
 			if (!this.runner.change(this.sql.recordMarkers, incarnation.startedAt())) {
 				return false;
 			}
-			marker(incarnation, place);
+			writeMarkers(incarnation, place);
 			requireGenuineMarkers();
 			if (metadata != null) {
 				this.status.replaceMetadata(StoredNodeMetadata.of(incarnation, metadata));
@@ -336,7 +336,7 @@ public class SqlLeaseTables implements LeaseTables {
 		}
 	}
 
-	void marker(Incarnation incarnation, long place) throws SQLException {
+	void writeMarkers(Incarnation incarnation, long place) throws SQLException {
 		for (String each : this.sql.removeMarkers) {
 			this.runner.prepare(each).executeUpdate();
 		}

@@ -87,7 +87,7 @@ class SqlStatusTables implements StatusTables {
 	}
 
 	/**
-	 * Writes the first metadata, within the transaction that begins their incarnation.
+	 * Writes the first metadata, within the transaction that begins its incarnation.
 	 */
 	final void replaceMetadata(StoredNodeMetadata metadata) throws SQLException {
 		if (!write(WRITE_METADATA, metadata)) {

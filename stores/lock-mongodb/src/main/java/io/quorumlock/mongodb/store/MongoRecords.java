@@ -18,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps records in an unsharded collection of MongoDB. It manages the life of an
+ * Keeps records in an unsharded collection of MongoDB. It manages the life of a
  * {@link DedicatedClient}, and hands the requests to {@link RecordCollection} and
  * {@link MongoMessages}.
  */
@@ -118,11 +118,11 @@ public final class MongoRecords implements RecordStore {
 	}
 
 	private RecordCollection begin(DedicatedClient client) {
-		MongoTopology deployment = client.checkServer();
-		this.hasElections = deployment.hasElections();
+		MongoTopology topology = client.checkServer();
+		this.hasElections = topology.hasElections();
 		warnOfImitation(client);
 		RecordCollection opened = new RecordCollection(client, this.namespace.getCollectionName(),
-				DedicatedClientSettings.millis(this.timeout), deployment);
+				DedicatedClientSettings.millis(this.timeout), topology);
 		try {
 			opened.begin();
 			return opened;

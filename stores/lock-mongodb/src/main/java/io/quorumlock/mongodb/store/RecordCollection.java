@@ -112,10 +112,10 @@ final class RecordCollection {
 
 	private long originAskedAt;
 
-	RecordCollection(DedicatedClient client, String name, int timeoutMillis, MongoTopology deployment) {
+	RecordCollection(DedicatedClient client, String name, int timeoutMillis, MongoTopology topology) {
 		this.client = client;
-		this.isReplicaSet = deployment.hasElections();
-		this.isBehindRouters = deployment == MongoTopology.SHARDED_CLUSTER;
+		this.isReplicaSet = topology.hasElections();
+		this.isBehindRouters = topology == MongoTopology.SHARDED_CLUSTER;
 		this.confirmsInOneCommand = client.checksCollectionUuid();
 		this.serverMillis = timeoutMillis * 9L / 10;
 		// If it is asked for a majority, a single server of MongoDB 8.0 confirms a write

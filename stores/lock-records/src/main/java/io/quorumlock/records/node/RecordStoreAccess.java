@@ -78,7 +78,7 @@ final class RecordStoreAccess {
 	RecordSnapshot read(Collection<String> keys) {
 		for (int i = 0; i < MAX_TRIES; i++) {
 			long askedAt = this.stopwatch.nanos();
-			RecordSnapshot snapshot = viewOf(keys, this.store.read(withMarker(keys)), askedAt);
+			RecordSnapshot snapshot = snapshotOf(keys, this.store.read(withMarker(keys)), askedAt);
 			if (snapshot != null) {
 				return snapshot;
 			}
@@ -90,7 +90,7 @@ final class RecordStoreAccess {
 	/**
 	 * Returns a snapshot of a reading, or {@code null} if the marker had to be written.
 	 */
-	@Nullable RecordSnapshot viewOf(Collection<String> keys, Reading reading, long askedAt) {
+	@Nullable RecordSnapshot snapshotOf(Collection<String> keys, Reading reading, long askedAt) {
 		ObservedMarker observed = this.markerCheck.check(reading, askedAt);
 		if (observed == null) {
 			return null;

@@ -267,7 +267,7 @@ final class RecordWriteBatch {
 		keys.removeAll(written.versions().keySet());
 		RecordSnapshot after = null;
 		if (written.after() != null) {
-			after = this.records.viewOf(keys, written.after(), askedAt);
+			after = this.records.snapshotOf(keys, written.after(), askedAt);
 		}
 		boolean isUnconfirmed = !written.isMarkerConfirmed() && needsConfirmation(snapshot, fitting);
 		if (after == null && (isUnconfirmed || keys.stream().anyMatch(RecordWriteBatch::isName))) {

@@ -222,7 +222,7 @@ public final class BatchCodec {
 						number(fields[3]));
 				case "L" -> readHeld(text);
 				case "V" -> readVotingStatus(text.split(" ", -1));
-				case "R" -> readCalled(text.split(" ", -1));
+				case "R" -> readRollCallStatus(text.split(" ", -1));
 				case "E" -> (fields.length == 2 && fields[1].matches("[A-Z]+"))
 						? new Answer.Failed(ServerError.of(fields[1]).reason()) : null;
 				default -> null;
@@ -272,7 +272,7 @@ public final class BatchCodec {
 	 * Parses the answer to a heartbeat, which has the status and then the other
 	 * components of {@link Answer.RollCallStatus} in their order.
 	 */
-	private static @Nullable Answer readCalled(String[] fields) {
+	private static @Nullable Answer readRollCallStatus(String[] fields) {
 		if (fields.length != 14 || number(fields[12]) > 1) {
 			return null;
 		}
