@@ -37,12 +37,6 @@ public record LocksDescriptor(String instanceId, String namespace, int quorum, i
 	public record HoldingDescriptor(long token, String holder, Instant since, Duration held, Duration remaining,
 			boolean wantedElsewhere, LockAccess access, int holders) {
 
-		/** Creates the description of a plain lock. */
-		public HoldingDescriptor(long token, String holder, Instant since, Duration held, Duration remaining,
-				boolean wantedElsewhere) {
-			this(token, holder, since, held, remaining, wantedElsewhere, LockAccess.PLAIN, 1);
-		}
-
 	}
 
 }

@@ -77,7 +77,7 @@ record DataSourceOrigin(DataSource dataSource, Kind kind) {
 					&& of(delegate(new ReflectiveObject(dataSource)).as(DataSource.class)).kind == Kind.UNPOOLED) {
 				return new DataSourceOrigin(dataSource, Kind.UNPOOLED);
 			}
-			return new DataSourceOrigin(dataSource, PoolOpeners.knows(type) ? Kind.POOL : Kind.UNKNOWN);
+			return new DataSourceOrigin(dataSource, PoolOpeners.types().contains(type) ? Kind.POOL : Kind.UNKNOWN);
 		}
 		catch (RuntimeException ex) {
 			// This version of the wrapper does not show its target

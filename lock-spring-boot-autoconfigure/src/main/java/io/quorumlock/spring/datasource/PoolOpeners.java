@@ -61,10 +61,6 @@ final class PoolOpeners {
 		return POOLS.keySet();
 	}
 
-	static boolean knows(String type) {
-		return POOLS.containsKey(type);
-	}
-
 	static PhysicalConnectionOpener of(String type, ReflectiveObject pool) {
 		return Objects.requireNonNull(POOLS.get(type)).apply(new PoolOpeners(pool));
 	}

@@ -87,9 +87,4 @@ final class LeasedStage extends CompletableFuture<@Nullable Object> {
 		}
 	}
 
-	@Override
-	public <U> CompletableFuture<U> newIncompleteFuture() {
-		return new CompletableFuture<>();
-	}
-
 }
