@@ -3,10 +3,8 @@ package io.quorumlock.spring.actuate;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
+import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
@@ -27,10 +25,6 @@ import org.springframework.lang.Nullable;
 @Endpoint(id = "leadership", defaultAccess = Access.READ_ONLY)
 @SuppressWarnings("deprecation") // Spring Boot 3.5 knows no other @Nullable
 public class LeadershipEndpoint {
-
-	// An election normally answers a command at once. This limit only guards against an
-	// election that hangs
-	private static final Duration LIMIT = Duration.ofSeconds(10);
 
 	private final LeaderElection election;
 
@@ -94,16 +88,11 @@ public class LeadershipEndpoint {
 
 	private CommandOutcome command(String role, LeadershipCommand command) {
 		try {
-			return CommandOutcome.of(this.election.leadership(role)
-				.command(command)
-				.toCompletableFuture()
-				.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
+			CommandResult result = Answers.await(this.election.leadership(role).command(command));
+			return (result != null) ? CommandOutcome.of(result) : noAnswer();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
-			return noAnswer();
-		}
-		catch (ExecutionException | TimeoutException ex) {
 			return noAnswer();
 		}
 	}

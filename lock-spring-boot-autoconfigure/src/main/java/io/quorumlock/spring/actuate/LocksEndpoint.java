@@ -7,10 +7,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 import io.quorumlock.FencingToken;
@@ -41,10 +37,6 @@ public class LocksEndpoint {
 
 	/** How many locks are listed at most, because a longer list would be unreadable. */
 	private static final int MOST = 1000;
-
-	// The engine normally answers within the node timeout. This limit only guards against
-	// an engine thread that hangs
-	private static final Duration LIMIT = Duration.ofSeconds(10);
 
 	private static final Comparator<LockStatus> LONGEST_FIRST = Comparator
 		.comparing((LockStatus lock) -> (lock.holding() != null) ? lock.holding().held() : Duration.ZERO)
@@ -102,7 +94,8 @@ public class LocksEndpoint {
 		catch (IllegalArgumentException ex) {
 			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()), "no such lock");
 		}
-		return await(this.engine.monitor().queryOwner(lock).thenApply((nodes) -> LockOwnerDescriptor.of(lock, nodes)));
+		return Answers
+			.await(this.engine.monitor().queryOwner(lock).thenApply((nodes) -> LockOwnerDescriptor.of(lock, nodes)));
 	}
 
 	/**
@@ -132,11 +125,12 @@ public class LocksEndpoint {
 	}
 
 	private ForcedRelease forceRelease(LockName lock, FencingToken token) throws InterruptedException {
-		Boolean done = await(this.engine.monitor().forceRelease(lock, token));
+		Boolean done = Answers.await(this.engine.monitor().forceRelease(lock, token));
 		if (Boolean.TRUE.equals(done)) {
 			return new ForcedRelease(ForcedRelease.DONE, "Taken away from its holder");
 		}
-		Optional<String> asked = (done != null) ? await(this.engine.monitor().requestForcedRelease(lock, token)) : null;
+		Optional<String> asked = (done != null) ? Answers.await(this.engine.monitor().requestForcedRelease(lock, token))
+				: null;
 		if (asked == null) {
 			return new ForcedRelease(ForcedRelease.NO_ANSWER,
 					"No answer yet: the lock may still be released, so check it again");
@@ -153,15 +147,6 @@ public class LocksEndpoint {
 	private static LockName lockName(String name, @Nullable String key, @Nullable LockScope scope) {
 		LockName lock = (key != null) ? LockName.of(name, key) : LockName.of(name);
 		return lock.in((scope != null) ? scope : LockScope.APPLICATION);
-	}
-
-	private static <T> @Nullable T await(CompletionStage<T> stage) throws InterruptedException {
-		try {
-			return stage.toCompletableFuture().get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			return null;
-		}
 	}
 
 }

@@ -6,14 +6,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,6 +24,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.node.set.RegisteredInstance;
 import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.spring.actuate.Answers;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.status.HeldLock;
@@ -57,12 +56,6 @@ public class LockConsoleEndpoint {
 	private static final int SHARE = 3;
 
 	private static final long MAX_NANOS = TimeUnit.SECONDS.toNanos(5);
-
-	/**
-	 * Guards against an engine thread that hangs. The engine normally answers within the
-	 * node timeout.
-	 */
-	private static final long LIMIT_SECONDS = 10;
 
 	private final LockEngine engine;
 
@@ -146,17 +139,11 @@ public class LockConsoleEndpoint {
 			.flatMap((lock) -> lock.holders().stream())
 			.map(LockClaim::instanceId)
 			.collect(Collectors.toSet());
-		Optional<List<RegisteredInstance>> found = await(registered.thenApply(Optional::of), Optional.empty());
-		return new InstanceTable(found.orElse(null), active);
+		return new InstanceTable(Answers.await(registered), active);
 	}
 
 	private static <T> T await(CompletionStage<T> stage, T otherwise) throws InterruptedException {
-		try {
-			return stage.toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			return otherwise;
-		}
+		return Objects.requireNonNullElse(Answers.await(stage), otherwise);
 	}
 
 	/** Returns a file that the page uses, {@code null} for any other name. */
