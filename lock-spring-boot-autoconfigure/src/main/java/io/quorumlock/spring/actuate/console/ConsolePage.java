@@ -55,7 +55,7 @@ final class ConsolePage {
 	/** Is {@code null} if the application has built its lock manager itself. */
 	private final @Nullable InstanceTable running;
 
-	private final String files;
+	private final ConsoleLinks links;
 
 	private final DateTimeFormatter clock = DateTimeFormatter.ofPattern("HH:mm:ss").withZone(ZoneId.systemDefault());
 
@@ -67,13 +67,13 @@ final class ConsolePage {
 
 	private final Predicate<LockName> isOfJob;
 
-	ConsolePage(Overview overview, JobTable jobs, @Nullable InstanceTable running, String files,
+	ConsolePage(Overview overview, JobTable jobs, @Nullable InstanceTable running, ConsoleLinks links,
 			Predicate<LockName> isOfJob) {
 		this.jobs = jobs;
 		this.running = running;
 		this.isOfJob = isOfJob;
 		this.overview = overview;
-		this.files = files;
+		this.links = links;
 		Stream<String> holders = overview.locks()
 			.locks()
 			.stream()
@@ -114,8 +114,8 @@ final class ConsolePage {
 				</main>
 				</body>
 				</html>
-				""".formatted(Html.escape(this.overview.namespace()), this.files, badge(this.overview.instance()),
-				this.overview.at(), this.clock.format(this.overview.at()),
+				""".formatted(Html.escape(this.overview.namespace()), this.links.files(),
+				badge(this.overview.instance()), this.overview.at(), this.clock.format(this.overview.at()),
 				String.join("\n", summary(), this.overview.store().html(),
 						(this.running != null) ? this.running.html(this::badge) : "", roles(),
 						this.jobs.html(this::badge), locks(), waits(), losses()));
@@ -243,10 +243,10 @@ final class ConsolePage {
 
 	private String stepDown(Overview.Role role) {
 		Leader leader = role.leader();
-		if (leader == null || this.overview.stepDown() == null) {
+		if (leader == null || this.links.stepDown() == null) {
 			return "";
 		}
-		return Html.button("Step down", role.name(), this.overview.stepDown() + "/" + role.name(),
+		return Html.button("Step down", role.name(), this.links.stepDown() + "/" + role.name(),
 				"Let another instance lead " + role.name() + " instead of " + leader.instanceId() + "?",
 				"data-arg-action=\"stepDown\" data-arg-expected-term=\"" + leader.term() + '"');
 	}
@@ -284,7 +284,7 @@ final class ConsolePage {
 	}
 
 	private String release(HeldLock held, LockClaim holder, String name) {
-		if (this.overview.release() == null) {
+		if (this.links.release() == null) {
 			return "";
 		}
 		LockName lock = held.lock();
@@ -300,7 +300,7 @@ final class ConsolePage {
 				Continue only if %2$s hangs while it holds the lock.""".formatted(name, instance,
 				shared ? "the readers that share the lock" : "the code that holds the lock");
 		return Html.button(shared ? "Take away from " + Html.name(instance) : "Take away", name,
-				this.overview.release() + "/" + lock.name(), question, "class=\"danger\" data-arg-token=\""
+				this.links.release() + "/" + lock.name(), question, "class=\"danger\" data-arg-token=\""
 						+ holder.token() + "\" data-arg-scope=\"" + lock.scope() + '"' + key);
 	}
 

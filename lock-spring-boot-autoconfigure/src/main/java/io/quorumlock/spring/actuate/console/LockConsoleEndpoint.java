@@ -121,8 +121,7 @@ public class LockConsoleEndpoint {
 		Overview overview = overview(held, health);
 		return new ConsolePage(overview,
 				new JobTable(await(jobs, this.coordinator.status()), overview.at(), this.links.jobs()),
-				(registered != null) ? instances(registered, held, health) : null, this.links.files(),
-				this.history::isOfJob)
+				(registered != null) ? instances(registered, held, health) : null, this.links, this.history::isOfJob)
 			.html();
 	}
 
@@ -168,7 +167,7 @@ public class LockConsoleEndpoint {
 				new StoreTable(health, (this.store != null) ? this.store.products().get() : Map.of()),
 				new HeldLocks(locks, held.complete()), roles(held), this.history.latest(HistoryEvent.Kind.WAITED),
 				this.history.latest(HistoryEvent.Kind.HELD), this.history.latest(HistoryEvent.Kind.LOST),
-				this.history.latest(HistoryEvent.Kind.LED), this.links.release(), this.links.stepDown());
+				this.history.latest(HistoryEvent.Kind.LED));
 	}
 
 	private List<Overview.Role> roles(HeldLocks held) {

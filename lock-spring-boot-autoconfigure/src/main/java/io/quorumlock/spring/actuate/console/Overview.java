@@ -10,15 +10,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The data that the console page shows about all instances. Waits are sorted longest
  * first, and the other events latest first.
- *
- * @param release the endpoint that releases locks by force, or {@code null} if that is
- * not allowed
- * @param stepDown the endpoint that changes leaders, or {@code null} if that is not
- * allowed
  */
 record Overview(String instance, String namespace, Instant at, StoreTable store, HeldLocks locks, List<Role> roles,
-		List<HistoryEvent> waits, List<HistoryEvent> holds, List<HistoryEvent> losses, List<HistoryEvent> terms,
-		@Nullable String release, @Nullable String stepDown) {
+		List<HistoryEvent> waits, List<HistoryEvent> holds, List<HistoryEvent> losses, List<HistoryEvent> terms) {
 
 	/**
 	 * A role, with its leader if one is known, and the instance ids of its candidates.

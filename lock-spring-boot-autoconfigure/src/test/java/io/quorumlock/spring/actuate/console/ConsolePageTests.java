@@ -200,8 +200,9 @@ class ConsolePageTests {
 		return new ConsolePage(
 				new Overview("a", "shop", NOW, new StoreTable(this.health, Map.of("db", "PostgreSQL")),
 						new HeldLocks(this.locks, this.complete), this.roles, this.waits, this.holds, this.losses,
-						this.terms, "locks", null),
-				new JobTable(List.of(), NOW, null), this.instances, "console", (lock) -> lock.name().equals("nightly"))
+						this.terms),
+				new JobTable(List.of(), NOW, null), this.instances, new ConsoleLinks("console", "locks", null, null),
+				(lock) -> lock.name().equals("nightly"))
 			.html();
 	}
 
