@@ -43,7 +43,7 @@ public record CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLos
 	 * exception
 	 */
 	public @Nullable Object refused(MethodCall call, RuntimeException refusal) throws Throwable {
-		if (this.fallback != null && this.fallback.takes(refusal)) {
+		if (this.fallback != null) {
 			return this.fallback.call(call, refusal);
 		}
 		throw refusal;

@@ -14,7 +14,6 @@ import reactor.core.publisher.Mono;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
-import org.springframework.core.MethodParameter;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.ClassUtils;
@@ -81,8 +80,7 @@ public final class Fallback {
 			return KotlinDetector.isSuspendingFunction(method);
 		}
 		if (KotlinDetector.isSuspendingFunction(method)) {
-			return ClassUtils.isAssignable(new MethodParameter(method, -1).getParameterType(),
-					candidate.getReturnType());
+			return ClassUtils.isAssignable(KotlinResult.declaredType(method), candidate.getReturnType());
 		}
 		return method.getReturnType().isAssignableFrom(candidate.getReturnType());
 	}
@@ -96,12 +94,12 @@ public final class Fallback {
 			.subList(0, method.getParameterCount() - (KotlinDetector.isSuspendingFunction(method) ? 1 : 0));
 	}
 
-	boolean takes(RuntimeException refusal) {
-		return this.variants.stream().anyMatch((variant) -> variant.takes(refusal));
-	}
-
+	/** Calls the most specific overload that accepts the refusal, or else throws it. */
 	@Nullable Object call(MethodCall call, RuntimeException refusal) throws Throwable {
-		Variant variant = this.variants.stream().filter((each) -> each.takes(refusal)).findFirst().orElseThrow();
+		Variant variant = this.variants.stream()
+			.filter((each) -> each.takes(refusal))
+			.findFirst()
+			.orElseThrow(() -> refusal);
 		Object result = variant.call(call, refusal);
 		if (KotlinResult.needsValue(this.annotated)) {
 			if (result == null) {

@@ -54,7 +54,7 @@ final class KotlinResult {
 		return declaredType(method).getName().equals("kotlinx.coroutines.flow.Flow");
 	}
 
-	private static Class<?> declaredType(Method method) {
+	static Class<?> declaredType(Method method) {
 		return KotlinDetector.isSuspendingFunction(method) ? new MethodParameter(method, -1).getParameterType()
 				: method.getReturnType();
 	}
