@@ -334,9 +334,7 @@ final class ConnectionSource {
 		try {
 			Dialect dialect = Dialect.of(borrowed);
 			SessionSql.run(borrowed, "select 1");
-			if (!borrowed.getAutoCommit()) {
-				borrowed.commit();
-			}
+			SessionSql.endTransaction(borrowed);
 			return dialect;
 		}
 		catch (SQLException ex) {

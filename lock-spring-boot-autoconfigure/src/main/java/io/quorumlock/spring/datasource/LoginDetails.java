@@ -61,10 +61,7 @@ record LoginDetails(String server, String database, String schema, String user, 
 						url.startsWith("jdbc:h2:ssl:") ? "TLS" : "", false, url.hashCode());
 			}
 		};
-		if (!connection.getAutoCommit()) {
-			// A rollback would undo the schema that a pool has just set on PostgreSQL
-			connection.commit();
-		}
+		SessionSql.endTransaction(connection);
 		return login;
 	}
 

@@ -16,7 +16,6 @@ import javax.sql.XADataSource;
 
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.jdbc.support.JdbcUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -175,7 +174,7 @@ final class PoolOpeners {
 	/** Applies the settings that the given getters of the pool return. */
 	private Connection setUp(Connection opened, @Nullable String catalog, @Nullable String schema,
 			@Nullable String statements) throws SQLException {
-		try {
+		return SessionSql.closingOnFailure(opened, () -> {
 			opened.setAutoCommit(true);
 			if (opened.isReadOnly()) {
 				opened.setReadOnly(false);
@@ -190,11 +189,7 @@ final class PoolOpeners {
 				SessionSql.run(opened, sql);
 			}
 			return opened;
-		}
-		catch (SQLException | RuntimeException ex) {
-			JdbcUtils.closeConnection(opened);
-			throw ex;
-		}
+		});
 	}
 
 	private List<String> values(@Nullable String getter) throws SQLException {

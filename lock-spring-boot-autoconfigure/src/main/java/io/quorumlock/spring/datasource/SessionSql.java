@@ -58,6 +58,13 @@ final class SessionSql {
 		return row(connection, sql, parameters).get(0);
 	}
 
+	static void endTransaction(Connection connection) throws SQLException {
+		if (!connection.getAutoCommit()) {
+			// A rollback would undo the schema that a pool has just set on PostgreSQL
+			connection.commit();
+		}
+	}
+
 	/** Runs a step, and closes the connection if the step fails. */
 	static <T> T closingOnFailure(Connection connection, Step<T> step) throws SQLException {
 		try {

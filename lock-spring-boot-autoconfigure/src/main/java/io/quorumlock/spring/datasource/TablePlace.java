@@ -26,10 +26,7 @@ record TablePlace(String database, String schema, String role) {
 			case MYSQL, MARIADB -> SessionSql.row(connection, "select '', database(), ''");
 			case H2 -> SessionSql.row(connection, "select current_catalog, current_schema, ''");
 		};
-		if (!connection.getAutoCommit()) {
-			// A rollback would undo the schema that a pool has just set on PostgreSQL
-			connection.commit();
-		}
+		SessionSql.endTransaction(connection);
 		return new TablePlace(row.get(0), row.get(1), row.get(2));
 	}
 
