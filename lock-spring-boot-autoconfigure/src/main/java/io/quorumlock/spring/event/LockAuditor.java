@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import io.quorumlock.LockName;
 import io.quorumlock.LossCause;
@@ -128,13 +129,8 @@ public final class LockAuditor {
 	}
 
 	private void lease(Instant time, String type, LockName lock, long token, String... details) {
-		String[] data = new String[details.length + 4];
-		data[0] = "lock";
-		data[1] = lock.toString();
-		data[2] = "token";
-		data[3] = Long.toString(token);
-		System.arraycopy(details, 0, data, 4, details.length);
-		publish(time, type, data);
+		Stream<String> lease = Stream.of("lock", lock.toString(), "token", Long.toString(token));
+		publish(time, type, Stream.concat(lease, Stream.of(details)).toArray(String[]::new));
 	}
 
 	private void role(String type, LeadershipEvent event, Enum<?> cause) {

@@ -8,7 +8,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -87,10 +86,12 @@ final class ConsolePage {
 			.flatMap(List::stream)
 			.map(HistoryEvent::instance);
 		Stream<String> registered = (running != null) ? running.ids() : Stream.empty();
-		this.instances = List
-			.copyOf(Stream.of(holders, candidates, noted, registered, jobs.instances(), Stream.of(overview.instance()))
-				.flatMap(Function.identity())
-				.collect(Collectors.toCollection(TreeSet::new)));
+		this.instances = Stream
+			.of(holders, candidates, noted, registered, jobs.instances(), Stream.of(overview.instance()))
+			.flatMap(Function.identity())
+			.distinct()
+			.sorted()
+			.toList();
 	}
 
 	String html() {

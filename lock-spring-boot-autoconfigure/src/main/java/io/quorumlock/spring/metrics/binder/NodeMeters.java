@@ -77,23 +77,20 @@ final class NodeMeters {
 	}
 
 	private Counter renewals(String node, String outcome) {
-		return Counter.builder(LockMeters.RENEWALS.getName())
-			.tags(tags(node).and(Tag.OUTCOME.asString(), outcome))
-			.register(this.registry);
+		return this.registry.counter(LockMeters.RENEWALS.getName(), tags(node).and(Tag.OUTCOME.asString(), outcome));
 	}
 
 	private Counter quarantines(String node, QuarantineCause cause) {
-		return Counter.builder(LockMeters.NODE_QUARANTINES.getName())
-			.tags(tags(node).and(Tag.CAUSE.asString(), cause.code()))
-			.register(this.registry);
+		return this.registry.counter(LockMeters.NODE_QUARANTINES.getName(),
+				tags(node).and(Tag.CAUSE.asString(), cause.code()));
 	}
 
 	private Timer margin(String node) {
-		return Timer.builder(LockMeters.RENEWAL_MARGIN.getName()).tags(tags(node)).register(this.registry);
+		return this.registry.timer(LockMeters.RENEWAL_MARGIN.getName(), tags(node));
 	}
 
 	private Counter counter(LockMeters meter, String node) {
-		return Counter.builder(meter.getName()).tags(tags(node)).register(this.registry);
+		return this.registry.counter(meter.getName(), tags(node));
 	}
 
 	private void register(String node) {
