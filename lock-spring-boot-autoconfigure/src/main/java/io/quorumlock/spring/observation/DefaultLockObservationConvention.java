@@ -6,7 +6,6 @@ import java.util.Locale;
 import io.micrometer.common.KeyValue;
 import io.micrometer.common.KeyValues;
 import io.quorumlock.FencingToken;
-import io.quorumlock.LockName;
 import io.quorumlock.spring.observation.LockObservation.HighCardinality;
 import io.quorumlock.spring.observation.LockObservation.LowCardinality;
 import io.quorumlock.spring.observation.LockObservationContext.Outcome;
@@ -48,8 +47,7 @@ public class DefaultLockObservationConvention implements LockObservationConventi
 
 	private static String name(LockObservationContext context) {
 		String role = context.getRole();
-		LockName lock = context.getLock();
-		return (role != null) ? role : lock.name();
+		return (role != null) ? role : context.getLock().name();
 	}
 
 	private static String lowerCase(Enum<?> value) {

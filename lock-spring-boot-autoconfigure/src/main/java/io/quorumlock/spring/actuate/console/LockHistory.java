@@ -117,7 +117,6 @@ public final class LockHistory {
 		}
 	}
 
-	/** Remembers a leader. */
 	@EventListener
 	public void onEvent(LeaderChanged event) {
 		add(HistoryEvent.term(event.role(), event.instanceId(), event.term()));

@@ -38,7 +38,6 @@ public enum ReturnStyle {
 	private static final boolean REACTOR_PRESENT = ClassUtils.isPresent("reactor.core.publisher.Flux",
 			ReturnStyle.class.getClassLoader());
 
-	/** Returns the style of a method. */
 	public static ReturnStyle of(Method method) {
 		Class<?> type = method.getReturnType();
 		if (CompletionStage.class.isAssignableFrom(type)) {
