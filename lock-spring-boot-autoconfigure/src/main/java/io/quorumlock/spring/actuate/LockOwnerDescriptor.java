@@ -16,18 +16,18 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  */
 public record LockOwnerDescriptor(String lock, List<NodeDescriptor> nodes) implements OperationResponseBody {
 
-	static LockOwnerDescriptor of(LockName lock, List<NodeOwnerReport> sightings) {
-		return new LockOwnerDescriptor(lock.toString(), sightings.stream().map(NodeDescriptor::of).toList());
+	static LockOwnerDescriptor of(LockName lock, List<NodeOwnerReport> reports) {
+		return new LockOwnerDescriptor(lock.toString(), reports.stream().map(NodeDescriptor::of).toList());
 	}
 
 	/** The report of one node, as the endpoint shows it. */
 	public record NodeDescriptor(String node, State state, @Nullable String holder, @Nullable Long token,
 			@Nullable Duration remaining) {
 
-		static NodeDescriptor of(NodeOwnerReport sighting) {
-			FencingToken token = sighting.token();
-			return new NodeDescriptor(sighting.node(), sighting.state(), sighting.holder(),
-					(token != null) ? token.value() : null, sighting.remaining());
+		static NodeDescriptor of(NodeOwnerReport report) {
+			FencingToken token = report.token();
+			return new NodeDescriptor(report.node(), report.state(), report.holder(),
+					(token != null) ? token.value() : null, report.remaining());
 		}
 
 	}

@@ -221,21 +221,21 @@ final class ConnectionSource {
 		if (isAborted == null) {
 			return keep(borrowed, wrapper.name() + UNKNOWN);
 		}
-		LoginDetails lent = null;
+		LoginDetails wrapped = null;
 		Outside own;
 		try {
-			lent = loginOf(borrowed);
+			wrapped = loginOf(borrowed);
 			// Leaves time to use the borrowed connection if the pool's server is silent
 			own = inspect(this.behindWrapper.borrow(this.timeout.dividedBy(2)));
 		}
 		catch (SQLException | RuntimeException ex) {
-			if (!leadsElsewhere(lent) && mayPass(ex)) {
+			if (!leadsElsewhere(wrapped) && mayPass(ex)) {
 				JdbcUtils.closeConnection(borrowed);
 				throw ex;
 			}
-			return keep(borrowed, (lent != null) ? reasonOf(wrapper, ex) : "its login cannot be compared");
+			return keep(borrowed, (wrapped != null) ? reasonOf(wrapper, ex) : "its login cannot be compared");
 		}
-		String difference = own.login.differenceFromWrapped(lent, dialect);
+		String difference = own.login.differenceFromWrapped(wrapped, dialect);
 		if (difference == null) {
 			PoolReplacementDetector detector = new PoolReplacementDetector(this.dataSource, pool, own.login,
 					this.timeout.dividedBy(2));
@@ -276,9 +276,9 @@ final class ConnectionSource {
 	 * that the pool last reached. There is then no point in waiting for the pool's
 	 * server.
 	 */
-	private boolean leadsElsewhere(@Nullable LoginDetails lent) {
+	private boolean leadsElsewhere(@Nullable LoginDetails wrapped) {
 		LoginDetails ofPool = this.latest;
-		return lent != null && ofPool != null && lent.isElsewhereThan(ofPool);
+		return wrapped != null && ofPool != null && wrapped.isElsewhereThan(ofPool);
 	}
 
 	/** Counts a failed attempt, and returns whether to try again instead of borrowing. */
@@ -350,12 +350,12 @@ final class ConnectionSource {
 	 * A connection for locks.
 	 *
 	 * @param connection the connection
-	 * @param lent a connection from the {@code DataSource}, if its schema has to be
+	 * @param reference a connection from the {@code DataSource}, if its schema has to be
 	 * considered. It is either the connection for locks, or was borrowed for comparison
 	 * @param remark says for the log why the connection is borrowed, and is otherwise
 	 * empty
 	 */
-	record Opened(Connection connection, @Nullable Connection lent, String remark) {
+	record Opened(Connection connection, @Nullable Connection reference, String remark) {
 
 		static Opened outside(Connection connection) {
 			return new Opened(connection, null, "");
@@ -369,13 +369,13 @@ final class ConnectionSource {
 		/** Returns whether the connection belongs to the application. */
 		@SuppressWarnings("ReferenceEquality")
 		boolean isBorrowed() {
-			return this.lent == this.connection;
+			return this.reference == this.connection;
 		}
 
 		/** Returns the connection that was borrowed for comparison to its pool. */
 		void endComparison() {
 			if (!isBorrowed()) {
-				JdbcUtils.closeConnection(this.lent);
+				JdbcUtils.closeConnection(this.reference);
 			}
 		}
 

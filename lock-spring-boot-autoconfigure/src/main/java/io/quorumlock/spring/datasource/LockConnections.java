@@ -147,7 +147,7 @@ public final class LockConnections extends AbstractDataSource {
 			else {
 				this.schema.forget();
 			}
-			this.schema.enter(connection, opened.lent());
+			this.schema.enter(connection, opened.reference());
 		}
 		catch (SQLException | RuntimeException ex) {
 			JdbcUtils.closeConnection(connection);

@@ -110,9 +110,11 @@ record LoginDetails(String server, String database, String schema, String user, 
 	 * {@link TableSchema}. So is the database on MySQL, unless only the wrapper selects
 	 * one.
 	 */
-	@Nullable String differenceFromWrapped(LoginDetails lent, Dialect dialect) {
-		String expected = (dialect == Dialect.POSTGRESQL || this.database.isEmpty()) ? lent.database : this.database;
-		return (this.isReadOnly && !lent.isReadOnly) ? "is read-only" : differenceFrom(lent, expected, lent.user);
+	@Nullable String differenceFromWrapped(LoginDetails wrapped, Dialect dialect) {
+		String expected = (dialect == Dialect.POSTGRESQL || this.database.isEmpty()) ? wrapped.database
+				: this.database;
+		return (this.isReadOnly && !wrapped.isReadOnly) ? "is read-only"
+				: differenceFrom(wrapped, expected, wrapped.user);
 	}
 
 	/**

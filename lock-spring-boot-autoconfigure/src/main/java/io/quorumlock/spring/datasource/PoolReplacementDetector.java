@@ -36,7 +36,7 @@ final class PoolReplacementDetector {
 	private boolean hasLeft;
 
 	/**
-	 * Begins to watch the pool that has opened a connection.
+	 * Creates a detector for the pool that has opened a connection.
 	 * @param login the login of that connection
 	 * @param timeout how long to wait for the database of the next pool
 	 */

@@ -59,15 +59,16 @@ final class TableSchema {
 
 	private final Member self;
 
-	private final ReferenceConnections used;
+	private final ReferenceConnections references;
 
 	private final AtomicReference<@Nullable Choice> choice = new AtomicReference<>();
 
-	TableSchema(@Nullable LegacyConnectionSettings legacy, String prefix, Member self, ReferenceConnections used) {
+	TableSchema(@Nullable LegacyConnectionSettings legacy, String prefix, Member self,
+			ReferenceConnections references) {
 		this.legacy = legacy;
 		this.prefix = prefix;
 		this.self = self;
-		this.used = used;
+		this.references = references;
 	}
 
 	/**
@@ -85,11 +86,11 @@ final class TableSchema {
 
 	/**
 	 * Switches a connection to the chosen schema, and makes the choice if necessary.
-	 * @param lent a borrowed connection that shows what an unknown wrapper or pool does
-	 * to a session, or {@code null}. The choice is the same whether or not the locks use
-	 * that connection
+	 * @param borrowed a borrowed connection that shows what an unknown wrapper or pool
+	 * does to a session, or {@code null}. The choice is the same whether or not the locks
+	 * use that connection
 	 */
-	void enter(Connection connection, @Nullable Connection lent) throws SQLException {
+	void enter(Connection connection, @Nullable Connection borrowed) throws SQLException {
 		if (this.prefix.contains(".")) {
 			return;
 		}
@@ -97,12 +98,12 @@ final class TableSchema {
 		TablePlace current = TablePlace.of(connection, this.prefix);
 		Choice known = this.choice.get();
 		if (known == null || known.schema.isEmpty() || !known.database.equals(current.database())) {
-			this.choice.compareAndSet(known, (lent != null) ? chooseForBorrowed(connection, dialect, lent)
+			this.choice.compareAndSet(known, (borrowed != null) ? chooseForBorrowed(connection, dialect, borrowed)
 					: choose(connection, dialect, current));
 			known = this.choice.get();
 			current = TablePlace.of(connection, this.prefix);
 		}
-		if (known != null && lent != null && takeRole(connection, current, known.role)) {
+		if (known != null && borrowed != null && takeRole(connection, current, known.role)) {
 			current = TablePlace.of(connection, this.prefix);
 		}
 		if (known != null && !known.schema.isEmpty() && !known.schema.equals(current.schema())) {
@@ -126,35 +127,35 @@ final class TableSchema {
 	@SuppressWarnings("ReferenceEquality")
 	private Choice chooseForBorrowed(Connection connection, Dialect dialect, Connection borrowed) throws SQLException {
 		TablePlace current = TablePlace.of(borrowed, this.prefix);
-		TablePlace configured = (connection != borrowed) ? this.used.configured(this.prefix, connection)
-				: this.used.configured(this.prefix);
+		TablePlace configured = (connection != borrowed) ? this.references.configured(this.prefix, connection)
+				: this.references.configured(this.prefix);
 		if (configured == null || configured.schema().isEmpty() || !configured.database().equals(current.database())) {
 			Choice chosen = choose(connection, dialect, new TablePlace(current.database(), current.schema(), ""));
-			if (this.used.areKept()) {
+			if (this.references.areKept()) {
 				requireNoDoubt(connection, dialect, current, chosen.schema);
 			}
 			return chosen;
 		}
 		takeRole(connection, current, configured.role());
 		String own = configured.schema();
-		String lent = current.schema();
+		String other = current.schema();
 		Choice chosen = choose(connection, dialect, configured);
-		if (lent.equals(own) || !chosen.remark.isEmpty()) {
+		if (other.equals(own) || !chosen.remark.isEmpty()) {
 			return chosen;
 		}
 		// Version 0.3 used this DataSource itself, and thus a schema that a wrapper sets
-		if (this.legacy == null && !find(connection, dialect, lent).isEmpty()) {
+		if (this.legacy == null && !find(connection, dialect, other).isEmpty()) {
 			boolean hasOwn = !find(connection, dialect, own).isEmpty();
-			if (!hasOwn && wasUsed(connection, dialect, lent)) {
-				return inherit(configured, lent);
+			if (!hasOwn && wasUsed(connection, dialect, other)) {
+				return inherit(configured, other);
 			}
-			if (!hasOwn || hasPeers(connection, dialect, lent)) {
+			if (!hasOwn || hasPeers(connection, dialect, other)) {
 				throw ambiguous("the pool has the schema '" + own + "', but one of its connections has tables for "
-						+ "locks in '" + lent + "'");
+						+ "locks in '" + other + "'");
 			}
 		}
 		return new Choice(chosen.database, own, chosen.role, "The tables are in the schema '" + own
-				+ "' of the pool, although a connection of the DataSource was in '" + lent + "'");
+				+ "' of the pool, although a connection of the DataSource was in '" + other + "'");
 	}
 
 	/**
@@ -164,7 +165,7 @@ final class TableSchema {
 	 */
 	private void requireNoDoubt(Connection connection, Dialect dialect, TablePlace current, String chosen)
 			throws SQLException {
-		TablePlace other = this.used.another(this.prefix);
+		TablePlace other = this.references.another(this.prefix);
 		if (other != null && !other.schema().equals(current.schema())) {
 			throw ambiguous("connections of the DataSource are in the schemas '" + current.schema() + "' and '"
 					+ other.schema() + "'");

@@ -33,7 +33,7 @@ final class LockPool {
 
 	private final Executor later;
 
-	private final AtomicBoolean watching = new AtomicBoolean();
+	private final AtomicBoolean checkScheduled = new AtomicBoolean();
 
 	/**
 	 * Creates an empty pool.
@@ -64,20 +64,20 @@ final class LockPool {
 
 	void held(LeasedLock lock) {
 		this.held.add(lock);
-		watch();
+		scheduleCheck();
 	}
 
-	private void watch() {
-		if (!this.watching.get() && this.watching.compareAndSet(false, true)) {
+	private void scheduleCheck() {
+		if (!this.checkScheduled.get() && this.checkScheduled.compareAndSet(false, true)) {
 			this.later.execute(this::freeAbandoned);
 		}
 	}
 
 	private void freeAbandoned() {
 		this.held.forEach(LeasedLock::freeIfAbandoned);
-		this.watching.set(false);
+		this.checkScheduled.set(false);
 		if (!this.held.isEmpty()) {
-			watch();
+			scheduleCheck();
 		}
 	}
 

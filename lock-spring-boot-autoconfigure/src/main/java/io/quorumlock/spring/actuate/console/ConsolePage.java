@@ -82,12 +82,12 @@ final class ConsolePage {
 			.stream()
 			.flatMap((role) -> Stream.concat(Stream.ofNullable(role.leader()).map(Leader::instanceId),
 					role.candidates().stream()));
-		Stream<String> noted = Stream.of(overview.terms(), overview.losses(), overview.waits(), overview.holds())
+		Stream<String> recorded = Stream.of(overview.terms(), overview.losses(), overview.waits(), overview.holds())
 			.flatMap(List::stream)
 			.map(HistoryEvent::instance);
 		Stream<String> registered = (running != null) ? running.ids() : Stream.empty();
 		this.instances = Stream
-			.of(holders, candidates, noted, registered, jobs.instances(), Stream.of(overview.instance()))
+			.of(holders, candidates, recorded, registered, jobs.instances(), Stream.of(overview.instance()))
 			.flatMap(Function.identity())
 			.distinct()
 			.sorted()

@@ -18,13 +18,13 @@ final class HolderTimeline {
 
 	private final Instant now;
 
-	private final Map<String, List<HistoryEvent>> former;
+	private final Map<String, List<HistoryEvent>> past;
 
 	private final Map<String, HeldLock> present = new HashMap<>();
 
 	HolderTimeline(Instant now, List<HistoryEvent> held, List<HeldLock> locks) {
 		this.now = now;
-		this.former = held.stream()
+		this.past = held.stream()
 			.sorted(Comparator.comparing(HistoryEvent::at))
 			.collect(Collectors.groupingBy(HistoryEvent::subject));
 		locks.forEach(
@@ -33,7 +33,7 @@ final class HolderTimeline {
 
 	String html(String subject, UnaryOperator<String> colors) {
 		Timeline timeline = new Timeline(this.now.minus(HistoryEvent.Kind.HELD.memory), this.now);
-		List<HistoryEvent> times = this.former.getOrDefault(subject, List.of());
+		List<HistoryEvent> times = this.past.getOrDefault(subject, List.of());
 		HeldLock held = this.present.get(subject);
 		Instant last = Instant.MIN;
 		for (int i = 0; i < times.size(); i++) {

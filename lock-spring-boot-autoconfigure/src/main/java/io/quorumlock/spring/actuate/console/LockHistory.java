@@ -84,7 +84,7 @@ public final class LockHistory {
 	}
 
 	/**
-	 * Notes whether a lock belongs to a job. This runs on the caller's thread, which
+	 * Records whether a lock belongs to a job. This runs on the caller's thread, which
 	 * tells whether the caller stands by. Other locks that a job takes while it runs do
 	 * not count as the job's lock.
 	 */

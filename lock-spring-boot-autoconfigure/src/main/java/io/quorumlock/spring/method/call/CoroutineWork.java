@@ -49,7 +49,7 @@ final class CoroutineWork extends PublisherWork {
 		@Nullable Object[] arguments = template.getArguments();
 		this.caller = KotlinDetector.isSuspendingFunction(template.getMethod())
 				? (Continuation<Object>) arguments[arguments.length - 1] : null;
-		// The lease may be granted on another thread, so the outer ones are noted now
+		// The lease may be granted on another thread, so the outer ones are read now
 		this.outer = ReactorLeases.read((this.caller != null) ? LeaseElement.leasesOf(this.caller.getContext())
 				: CarriedLeases.ofBlockingCalls(), context);
 	}

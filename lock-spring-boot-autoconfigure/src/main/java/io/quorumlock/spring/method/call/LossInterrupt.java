@@ -30,7 +30,7 @@ final class LossInterrupt implements AutoCloseable {
 	}
 
 	/**
-	 * Stops watching, because the method has ended. If this object has interrupted the
+	 * Unsubscribes, because the method has ended. If this object has interrupted the
 	 * thread, it clears the interrupt flag, so that the caller does not inherit it.
 	 */
 	@Override
