@@ -96,9 +96,13 @@ class JobConfiguration {
 		return this.coordinator;
 	}
 
+	/**
+	 * Depends on the coordinator's bean, so that Spring destroys the beans that use jobs
+	 * before the coordinator, and thus before the lock manager.
+	 */
 	@Bean(JobCoordinator.JOBS_BEAN_NAME)
-	CoordinatedJobs lockJobs(ObjectProvider<LeaseNodes> nodes) {
-		return new CoordinatedJobs(this.coordinator.registry(), this.items, this.requests, this.store, this.time,
+	CoordinatedJobs lockJobs(JobCoordinator lockScheduledRuns, ObjectProvider<LeaseNodes> nodes) {
+		return new CoordinatedJobs(lockScheduledRuns.registry(), this.items, this.requests, this.store, this.time,
 				this.context, () -> nodes.stream().flatMap((each) -> each.pauseWarnings().stream()).toList());
 	}
 

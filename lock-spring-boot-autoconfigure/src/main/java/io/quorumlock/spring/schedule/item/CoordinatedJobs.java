@@ -75,6 +75,7 @@ public final class CoordinatedJobs implements Jobs {
 	}
 
 	@Override
+	@SuppressWarnings("ReturnValueIgnored")
 	public <T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action) {
 		Assert.isTrue(threads > 0, "'threads' must be at least 1");
 		LockName.requireLegal("lock name", name);

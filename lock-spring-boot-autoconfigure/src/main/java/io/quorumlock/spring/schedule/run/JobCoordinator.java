@@ -382,6 +382,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 
 	@Override
 	public boolean isRunning() {
+		// It is started and stopped with the coordinator
 		return this.longWaits.isRunning();
 	}
 

@@ -131,8 +131,7 @@ public final class TaskSchedulerDecorator {
 	private void keep(TaskHandle handle) {
 		TaskOwner owner = handle.owner();
 		// The task handles of a prototype are not kept, because each of its instances
-		// adds more,
-		// and its methods are never jobs
+		// adds more, and its methods are never jobs
 		if (owner != null && !(this.beans.containsBean(owner.bean()) && this.beans.isPrototype(owner.bean()))) {
 			this.handles.merge(TaskOwner.key(owner.bean(), owner.method()), List.of(handle), (former,
 					added) -> Stream.concat(former.stream().filter(TaskHandle::isRepeating), added.stream()).toList());
