@@ -46,7 +46,7 @@ abstract class AbstractBrokerTests {
 
 	final FakeLeaderElection election = new FakeLeaderElection();
 
-	final Inbox receiver = new Inbox();
+	final Inbox inbox = new Inbox();
 
 	final String queue = "orders-" + UUID.randomUUID();
 
@@ -88,7 +88,7 @@ abstract class AbstractBrokerTests {
 	final void handOverLeavesTheOtherMessages(UnaryOperator<ApplicationContextRunner> settings) {
 		CompletableFuture<Void> begun = new CompletableFuture<>();
 		CompletableFuture<Void> done = new CompletableFuture<>();
-		this.receiver.during = (message) -> {
+		this.inbox.during = (message) -> {
 			begun.complete(null);
 			done.join();
 		};
@@ -101,12 +101,12 @@ abstract class AbstractBrokerTests {
 			assertThat(this.election.permits).isNotEmpty();
 			done.complete(null);
 			Await.until("the role is free", this.election.permits::isEmpty);
-			assertThat(this.receiver.handled).containsExactly("1");
+			assertThat(this.inbox.handled).containsExactly("1");
 			// The former leader is still alive, and must have let go of the messages
 			FakeLeaderElection next = new FakeLeaderElection();
 			next.led.add("orders");
 			settings.apply(application(next)).withBean(listener()).run((other) -> awaitHandled("2", "3"));
-			assertThat(this.receiver.handled).containsExactlyInAnyOrder("1", "2", "3");
+			assertThat(this.inbox.handled).containsExactlyInAnyOrder("1", "2", "3");
 		});
 	}
 
@@ -209,8 +209,8 @@ abstract class AbstractBrokerTests {
 	 */
 	final void messageSurvivesTheLossOfTheRole(ApplicationContextRunner application) {
 		AtomicBoolean lost = new AtomicBoolean();
-		this.receiver.before = once("2", () -> lose(lost));
-		this.receiver.during = once("4", () -> {
+		this.inbox.before = once("2", () -> lose(lost));
+		this.inbox.during = once("4", () -> {
 			lose(lost);
 			throw new IllegalStateException("The work was interrupted");
 		});
@@ -221,11 +221,11 @@ abstract class AbstractBrokerTests {
 				Await.until("the role is lost", lost::get);
 				lost.set(false);
 				Await.until("the containers have stopped", this.election.permits::isEmpty);
-				assertThat(this.receiver.handled).doesNotContain(messages.get(1));
+				assertThat(this.inbox.handled).doesNotContain(messages.get(1));
 				lead();
 				Await.until("the messages are handled or given up",
-						() -> this.receiver.handled.containsAll(messages) || !this.receiver.givenUp.isEmpty());
-				assertThat(this.receiver.givenUp).isEmpty();
+						() -> this.inbox.handled.containsAll(messages) || !this.inbox.givenUp.isEmpty());
+				assertThat(this.inbox.givenUp).isEmpty();
 			}
 		});
 	}
@@ -234,7 +234,7 @@ abstract class AbstractBrokerTests {
 	final void messageSurvivesTheLossOfTheRoleInItsLastRetry(ApplicationContextRunner application) {
 		AtomicInteger calls = new AtomicInteger();
 		AtomicBoolean lost = new AtomicBoolean();
-		this.receiver.during = (message) -> {
+		this.inbox.during = (message) -> {
 			if (calls.incrementAndGet() == 2) {
 				lose(lost);
 			}
@@ -245,7 +245,7 @@ abstract class AbstractBrokerTests {
 			send(context, "1");
 			Await.until("the role is lost", lost::get);
 			Await.until("the containers have stopped", this.election.permits::isEmpty);
-			assertThat(this.receiver.givenUp).isEmpty();
+			assertThat(this.inbox.givenUp).isEmpty();
 			lead();
 			awaitHandled("1");
 		});
@@ -254,7 +254,7 @@ abstract class AbstractBrokerTests {
 	/** Returns whether the loss of the role interrupts the listener. */
 	final boolean isInterruptedByALoss(ApplicationContextRunner application) {
 		CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
-		this.receiver.during = (message) -> {
+		this.inbox.during = (message) -> {
 			lose(new AtomicBoolean());
 			interrupted.complete(Thread.interrupted());
 		};
@@ -275,7 +275,7 @@ abstract class AbstractBrokerTests {
 
 	/** A failure that has nothing to do with the role reaches the error handling. */
 	final void ordinaryFailureIsGivenUp(ApplicationContextRunner application) {
-		this.receiver.during = (message) -> {
+		this.inbox.during = (message) -> {
 			if (message.equals("bad")) {
 				throw new IllegalStateException("A bad message");
 			}
@@ -284,7 +284,7 @@ abstract class AbstractBrokerTests {
 		application.run((context) -> {
 			send(context, "bad", "good");
 			awaitHandled("good");
-			Await.until("the bad message is given up", () -> this.receiver.givenUp, (seen) -> seen.contains("bad"));
+			Await.until("the bad message is given up", () -> this.inbox.givenUp, (seen) -> seen.contains("bad"));
 		});
 	}
 
@@ -306,7 +306,7 @@ abstract class AbstractBrokerTests {
 			.withPropertyValues("queue=" + this.queue)
 			.withBean(LockManager.class, FakeLockManager::new)
 			.withBean(LeaderElection.class, () -> leaders)
-			.withBean(Inbox.class, () -> this.receiver)
+			.withBean(Inbox.class, () -> this.inbox)
 			.withBean(Advisor.class, this::beforeTheRoleIsChecked,
 					(definition) -> definition.setRole(BeanDefinition.ROLE_INFRASTRUCTURE));
 	}
@@ -316,7 +316,7 @@ abstract class AbstractBrokerTests {
 				AnnotationMatchingPointcut.forMethodAnnotation(LeaderOnly.class), (MethodInterceptor) (call) -> {
 					Object payload = call.getArguments()[0];
 					((payload instanceof List<?> batch) ? batch.stream() : Stream.of(payload))
-						.forEach((message) -> this.receiver.before.accept(message.toString()));
+						.forEach((message) -> this.inbox.before.accept(message.toString()));
 					return call.proceed();
 				});
 		advisor.setOrder(Ordered.HIGHEST_PRECEDENCE);
@@ -334,7 +334,7 @@ abstract class AbstractBrokerTests {
 	}
 
 	final void awaitHandled(String... messages) {
-		Await.until(List.of(messages) + " are handled", () -> this.receiver.handled.containsAll(List.of(messages)));
+		Await.until(List.of(messages) + " are handled", () -> this.inbox.handled.containsAll(List.of(messages)));
 	}
 
 	final SmartLifecycle container(ApplicationContext context) {

@@ -146,49 +146,49 @@ class JmsListenersTests extends AbstractBrokerTests {
 
 	static class WithoutAnnotation {
 
-		final Inbox receiver;
+		final Inbox inbox;
 
-		WithoutAnnotation(Inbox receiver) {
-			this.receiver = receiver;
+		WithoutAnnotation(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 		@LeaderOnly("orders")
 		void on(String message) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 	}
 
 	static class Orders extends WithoutAnnotation {
 
-		Orders(Inbox receiver) {
-			super(receiver);
+		Orders(Inbox inbox) {
+			super(inbox);
 		}
 
 		@Override
 		@LeaderOnly("orders")
 		@JmsListener(destination = "${queue}")
 		void on(String message) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 	}
 
 	static class WithFallback extends WithoutAnnotation {
 
-		WithFallback(Inbox receiver) {
-			super(receiver);
+		WithFallback(Inbox inbox) {
+			super(inbox);
 		}
 
 		@Override
 		@LeaderOnly(role = "orders", onFollower = OnFollower.THROW, fallbackMethod = "ignore")
 		@JmsListener(destination = "${queue}")
 		void on(String message) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 		void ignore(String message) {
-			this.receiver.givenUp.add(message);
+			this.inbox.givenUp.add(message);
 		}
 
 	}
@@ -209,32 +209,32 @@ class JmsListenersTests extends AbstractBrokerTests {
 
 	static class WithSession {
 
-		private final Inbox receiver;
+		private final Inbox inbox;
 
-		WithSession(Inbox receiver) {
-			this.receiver = receiver;
+		WithSession(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 		@LeaderOnly("orders")
 		@JmsListener(destination = "${queue}")
 		void on(String message, Session session) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 	}
 
 	static class WithMessage {
 
-		private final Inbox receiver;
+		private final Inbox inbox;
 
-		WithMessage(Inbox receiver) {
-			this.receiver = receiver;
+		WithMessage(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 		@LeaderOnly("orders")
 		@JmsListener(destination = "${queue}")
 		void on(TextMessage message) throws JMSException {
-			this.receiver.handle(message.getText());
+			this.inbox.handle(message.getText());
 		}
 
 	}

@@ -190,12 +190,12 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void asynchronousFailureJustBeforeTheRoleEndsReachesItsRetryTopic(boolean planned) {
-		this.receiver.during = once("1", () -> {
+		this.inbox.during = once("1", () -> {
 			throw new IllegalStateException("A passing failure");
 		});
 		withRetryTopic().run((context) -> {
 			AtomicBoolean ended = new AtomicBoolean();
-			this.receiver.before = once("2", () -> {
+			this.inbox.before = once("2", () -> {
 				this.election.led.clear();
 				if (!planned) {
 					lose(ended);
@@ -213,8 +213,8 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 	@Test
 	void asynchronousListenerGoesOnAfterFailuresHaveBeenGivenUp() {
-		this.receiver.before = (message) -> Assert.state(!message.equals("thrown"), "A bad message");
-		this.receiver.during = (message) -> Assert.state(!message.equals("returned"), "A bad message");
+		this.inbox.before = (message) -> Assert.state(!message.equals("thrown"), "A bad message");
+		this.inbox.during = (message) -> Assert.state(!message.equals("returned"), "A bad message");
 		lead();
 		withRetryTopic().run((context) -> {
 			// Without asyncAcks, Spring for Apache Kafka 4.2 stalls after a thrown
@@ -226,7 +226,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 				int failures = 2 * round;
 				send(context, asyncAcks ? "thrown" : "returned", "returned", "good " + round);
 				awaitHandled("good " + round);
-				Await.until("the bad messages are given up", () -> this.receiver.givenUp,
+				Await.until("the bad messages are given up", () -> this.inbox.givenUp,
 						(seen) -> seen.size() == failures);
 			}
 		});
@@ -270,7 +270,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 	@Test
 	void containerThatItsErrorHandlerStopsIsReportedAsFailed() {
-		this.receiver.during = (message) -> {
+		this.inbox.during = (message) -> {
 			throw new IllegalStateException("A bad message");
 		};
 		lead();
@@ -306,7 +306,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	}
 
 	private void giveUp(ConsumerRecord<?, ?> failed, Exception cause) {
-		this.receiver.givenUp.add((String) failed.value());
+		this.inbox.givenUp.add((String) failed.value());
 	}
 
 	private ApplicationContextRunner givingUp(ApplicationContextRunner application, boolean seeks) {
@@ -318,59 +318,59 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	private ApplicationContextRunner withErrorHandlerOfListener() {
 		return application(Orders.class).withPropertyValues("handler=swallow")
 			.withBean("swallow", KafkaListenerErrorHandler.class, () -> (message, exception) -> {
-				this.receiver.givenUp.add((String) message.getPayload());
+				this.inbox.givenUp.add((String) message.getPayload());
 				return null;
 			});
 	}
 
 	abstract static class Listener {
 
-		final Inbox receiver;
+		final Inbox inbox;
 
-		Listener(Inbox receiver) {
-			this.receiver = receiver;
+		Listener(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 	}
 
 	static class Orders extends Listener {
 
-		Orders(Inbox receiver) {
-			super(receiver);
+		Orders(Inbox inbox) {
+			super(inbox);
 		}
 
 		@LeaderOnly("orders")
 		@KafkaListener(topics = "${queue}", autoStartup = "${auto:true}", errorHandler = "${handler:}")
 		void on(String message) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 	}
 
 	static class Batches extends Listener {
 
-		Batches(Inbox receiver) {
-			super(receiver);
+		Batches(Inbox inbox) {
+			super(inbox);
 		}
 
 		@LeaderOnly("orders")
 		@KafkaListener(topics = "${queue}", batch = "true")
 		void on(List<String> messages) {
-			messages.forEach(this.receiver::handle);
+			messages.forEach(this.inbox::handle);
 		}
 
 	}
 
 	static class Asynchronous extends Listener {
 
-		Asynchronous(Inbox receiver) {
-			super(receiver);
+		Asynchronous(Inbox inbox) {
+			super(inbox);
 		}
 
 		@LeaderOnly("orders")
 		@KafkaListener(topics = "${queue}", properties = "max.poll.records=1")
 		CompletableFuture<Void> on(String message) {
-			return CompletableFuture.runAsync(() -> this.receiver.handle(message));
+			return CompletableFuture.runAsync(() -> this.inbox.handle(message));
 		}
 
 	}
@@ -378,14 +378,14 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	@KafkaListener(id = "orders", idIsGroup = false, topics = "${queue}")
 	static class OnClass extends Listener {
 
-		OnClass(Inbox receiver) {
-			super(receiver);
+		OnClass(Inbox inbox) {
+			super(inbox);
 		}
 
 		@LeaderOnly("orders")
 		@KafkaHandler
 		void on(String message) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 	}
@@ -411,8 +411,8 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 		private volatile Supplier<CompletableFuture<Void>> begin = AT_ONCE;
 
-		RetriedAsynchronously(Inbox receiver) {
-			super(receiver);
+		RetriedAsynchronously(Inbox inbox) {
+			super(inbox);
 		}
 
 		void beginAfter(Supplier<CompletableFuture<Void>> signal) {
@@ -423,12 +423,12 @@ class KafkaListenersTests extends AbstractBrokerTests {
 		@RetryableTopic(attempts = "2")
 		@KafkaListener(topics = "${queue}")
 		CompletableFuture<Void> on(String message) {
-			return this.begin.get().thenRun(() -> this.receiver.handle(message));
+			return this.begin.get().thenRun(() -> this.inbox.handle(message));
 		}
 
 		@DltHandler
 		void giveUp(String message) {
-			this.receiver.givenUp.add(message);
+			this.inbox.givenUp.add(message);
 		}
 
 	}
@@ -438,8 +438,8 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 		private final String topic;
 
-		WithGetter(Inbox receiver, Environment environment) {
-			super(receiver);
+		WithGetter(Inbox inbox, Environment environment) {
+			super(inbox);
 			this.topic = environment.getProperty("queue");
 		}
 
@@ -449,7 +449,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 		@KafkaListener(topics = "#{__listener.topic}")
 		public void on(String message) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 	}

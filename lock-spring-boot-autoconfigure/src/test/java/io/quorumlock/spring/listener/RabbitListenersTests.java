@@ -142,7 +142,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			send(context, "later");
 			this.released.complete(null);
 			Await.until("the role is free", this.election.permits::isEmpty);
-			assertThat(this.receiver.handled).containsExactlyInAnyOrder(FETCHED);
+			assertThat(this.inbox.handled).containsExactlyInAnyOrder(FETCHED);
 			beginNextTerm(context);
 			awaitHandled("later");
 		});
@@ -160,12 +160,12 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			this.released.complete(null);
 			closed.join();
 		});
-		assertThat(this.receiver.handled).containsExactlyInAnyOrder(FETCHED);
+		assertThat(this.inbox.handled).containsExactlyInAnyOrder(FETCHED);
 		application(Orders.class).run((context) -> {
 			send(context, "later");
 			awaitHandled("later");
 		});
-		assertThat(this.receiver.handled).doesNotHaveDuplicates();
+		assertThat(this.inbox.handled).doesNotHaveDuplicates();
 	}
 
 	@ParameterizedTest
@@ -177,7 +177,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			.withPropertyValues("queue=" + this.queue, "spring.application.name=shop",
 					"lock.jdbc.url=jdbc:h2:mem:" + this.queue, "lock.restart-guard=0")
 			.withInitializer(new Unhurried())
-			.withBean(Inbox.class, () -> this.receiver)
+			.withBean(Inbox.class, () -> this.inbox)
 			.withBean(Orders.class)
 			.run((context) -> {
 				LeaderElection real = context.getBean(LeaderElection.class);
@@ -185,7 +185,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				Leadership other = real.campaign("other");
 				Await.until("the other role is led", other::isLeader);
 				fetchAndHold(context, () -> real.campaign("orders"));
-				this.receiver.during = (message) -> {
+				this.inbox.during = (message) -> {
 					assertThat(orders.term()).isPresent();
 					assertThat(other.term()).isPresent();
 				};
@@ -201,7 +201,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				this.released.complete(null);
 				asked.join();
 				Await.until("the term ends", () -> !orders.isLeader());
-				assertThat(this.receiver.handled).containsExactly(FETCHED);
+				assertThat(this.inbox.handled).containsExactly(FETCHED);
 			});
 	}
 
@@ -213,7 +213,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			this.election.led.clear();
 			this.released.complete(null);
 			Await.until("the role is free", this.election.permits::isEmpty);
-			assertThat(this.receiver.handled).containsExactly("1");
+			assertThat(this.inbox.handled).containsExactly("1");
 			beginNextTerm(context);
 			awaitHandled(FETCHED);
 		});
@@ -232,7 +232,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			assertThat(context.getBean(RoleContainers.class).stopped("orders")).hasSize(byRegistry ? 0 : 1);
 			this.released.complete(null);
 			stop.join();
-			assertThat(this.receiver.handled).containsExactly("1");
+			assertThat(this.inbox.handled).containsExactly("1");
 			target.start();
 			awaitHandled(FETCHED);
 		});
@@ -251,11 +251,11 @@ class RabbitListenersTests extends AbstractBrokerTests {
 					.contains("has not returned")
 					.doesNotContain("prefetch");
 			}
-			assertThat(this.receiver.handled).isEmpty();
+			assertThat(this.inbox.handled).isEmpty();
 			this.released.complete(null);
 			beginNextTerm(context);
 			awaitHandled(FETCHED);
-			assertThat(this.receiver.givenUp).isEmpty();
+			assertThat(this.inbox.givenUp).isEmpty();
 		});
 	}
 
@@ -271,7 +271,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				thread(context).submit((control) -> control.shutDown(done)).join();
 				this.released.complete(null);
 				Await.until("the role is free", this.election.permits::isEmpty);
-				assertThat(this.receiver.handled).containsExactly("1");
+				assertThat(this.inbox.handled).containsExactly("1");
 			});
 	}
 
@@ -296,7 +296,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				Await.until("the role is free", this.election.permits::isEmpty);
 				assertThat(warnings.messages()).singleElement().asString().contains("Lower its prefetch");
 			}
-			assertThat(this.receiver.handled).containsExactly("1");
+			assertThat(this.inbox.handled).containsExactly("1");
 			beginNextTerm(context);
 			awaitHandled(FETCHED);
 		});
@@ -343,7 +343,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 			((AbstractMessageListenerContainer) container(context)).setShutdownTimeout(1);
 			CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
 			AtomicBoolean lost = new AtomicBoolean();
-			this.receiver.during = once("1", () -> {
+			this.inbox.during = once("1", () -> {
 				lose(lost);
 				this.released.join();
 				interrupted.complete(Thread.interrupted());
@@ -402,7 +402,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	void containerThatTheApplicationIsStillStoppingAtAHandOverStaysStopped() {
 		CompletableFuture<Void> begun = new CompletableFuture<>();
 		CompletableFuture<Void> done = new CompletableFuture<>();
-		this.receiver.during = (message) -> {
+		this.inbox.during = (message) -> {
 			begun.complete(null);
 			done.join();
 		};
@@ -481,7 +481,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	}
 
 	private void giveUp(Message message, Throwable cause) {
-		this.receiver.givenUp.add(new String(message.getBody(), StandardCharsets.UTF_8));
+		this.inbox.givenUp.add(new String(message.getBody(), StandardCharsets.UTF_8));
 	}
 
 	/**
@@ -494,7 +494,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	private void fetchAndHold(ApplicationContext context, Runnable lead) {
 		((AbstractMessageListenerContainer) container(context)).setShutdownTimeout(TestTimeouts.MILLIS);
 		AtomicBoolean begun = new AtomicBoolean();
-		this.receiver.during = (message) -> {
+		this.inbox.during = (message) -> {
 			begun.set(true);
 			try {
 				this.released.get();
@@ -526,16 +526,16 @@ class RabbitListenersTests extends AbstractBrokerTests {
 
 	static class Orders {
 
-		private final Inbox receiver;
+		private final Inbox inbox;
 
-		Orders(Inbox receiver) {
-			this.receiver = receiver;
+		Orders(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 		@LeaderOnly("orders")
 		@RabbitListener(queues = "${queue}", autoStartup = "${auto:true}", errorHandler = "${handler:}")
 		void on(String message) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 	}
@@ -561,17 +561,17 @@ class RabbitListenersTests extends AbstractBrokerTests {
 
 	static class Manual {
 
-		private final Inbox receiver;
+		private final Inbox inbox;
 
-		Manual(Inbox receiver) {
-			this.receiver = receiver;
+		Manual(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 		@LeaderOnly("orders")
 		@RabbitListener(queues = "${queue}", ackMode = "MANUAL")
 		void on(String message, Channel channel, @Header(AmqpHeaders.DELIVERY_TAG) long tag) throws IOException {
 			try {
-				this.receiver.handle(message);
+				this.inbox.handle(message);
 				channel.basicAck(tag, false);
 			}
 			catch (RuntimeException ex) {
@@ -583,48 +583,48 @@ class RabbitListenersTests extends AbstractBrokerTests {
 
 	static class Interruptible {
 
-		private final Inbox receiver;
+		private final Inbox inbox;
 
-		Interruptible(Inbox receiver) {
-			this.receiver = receiver;
+		Interruptible(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 		@LeaderOnly(role = "orders", onLeaseLost = OnLeaseLost.INTERRUPT)
 		@RabbitListener(queues = "${queue}", ackMode = "MANUAL")
 		void on(String message) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 	}
 
 	static class Asynchronous {
 
-		private final Inbox receiver;
+		private final Inbox inbox;
 
-		Asynchronous(Inbox receiver) {
-			this.receiver = receiver;
+		Asynchronous(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 		@LeaderOnly("orders")
 		@RabbitListener(queues = "${queue}", ackMode = "MANUAL", errorHandler = "${handler:}")
 		CompletableFuture<Void> on(String message) {
-			return CompletableFuture.runAsync(() -> this.receiver.handle(message), new SimpleAsyncTaskExecutor());
+			return CompletableFuture.runAsync(() -> this.inbox.handle(message), new SimpleAsyncTaskExecutor());
 		}
 
 	}
 
 	static class Batches {
 
-		private final Inbox receiver;
+		private final Inbox inbox;
 
-		Batches(Inbox receiver) {
-			this.receiver = receiver;
+		Batches(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 		@LeaderOnly("orders")
 		@RabbitListener(queues = "${queue}")
 		void on(List<String> messages) {
-			messages.forEach(this.receiver::handle);
+			messages.forEach(this.inbox::handle);
 		}
 
 	}
@@ -633,15 +633,15 @@ class RabbitListenersTests extends AbstractBrokerTests {
 	@RabbitListener(id = "orders", queues = "${queue}")
 	static class OnClass {
 
-		private final Inbox receiver;
+		private final Inbox inbox;
 
-		OnClass(Inbox receiver) {
-			this.receiver = receiver;
+		OnClass(Inbox inbox) {
+			this.inbox = inbox;
 		}
 
 		@RabbitHandler
 		void on(String message) {
-			this.receiver.handle(message);
+			this.inbox.handle(message);
 		}
 
 	}

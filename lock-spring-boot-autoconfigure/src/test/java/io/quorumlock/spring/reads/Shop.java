@@ -240,7 +240,7 @@ class Shop {
 
 		@OneToMany(mappedBy = "supplier")
 		@OrderBy("place")
-		List<Note> events = new ArrayList<>();
+		List<Note> notes = new ArrayList<>();
 
 	}
 

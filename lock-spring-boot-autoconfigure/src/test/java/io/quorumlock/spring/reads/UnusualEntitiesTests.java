@@ -235,10 +235,10 @@ class UnusualEntitiesTests extends OpenView {
 	void largeCollectionOfAVersionedOwnerIsNotComparedButReportedIfItIsChanged() {
 		change("insert into note (id, version, supplier_id) select x, 0, 1 from system_range(1, 1001)");
 		Supplier supplier = this.entities.find(Supplier.class, 1);
-		Hibernate.initialize(supplier.events);
+		Hibernate.initialize(supplier.notes);
 		assertThat(statementsOf(() -> this.service.locked(this::nothing))).isEmpty();
 		assertThat(this.warnings.messages()).isEmpty();
-		this.service.locked(() -> supplier.events.remove(0));
+		this.service.locked(() -> supplier.notes.remove(0));
 		assertWarned("locked", "it changes " + Supplier.class.getName() + ".notes");
 	}
 
@@ -246,9 +246,9 @@ class UnusualEntitiesTests extends OpenView {
 	void orderFollowsElementsThatHaveAVersion() {
 		change("insert into note (id, version, supplier_id, place) values (1, 0, 1, 1), (2, 0, 1, 2)");
 		Supplier supplier = this.entities.find(Supplier.class, 1);
-		Hibernate.initialize(supplier.events);
+		Hibernate.initialize(supplier.notes);
 		change("update note set place = 3, version = 1 where id = 1");
-		this.service.locked(() -> assertThat(supplier.events).extracting((note) -> note.id).containsExactly(2, 1));
+		this.service.locked(() -> assertThat(supplier.notes).extracting((note) -> note.id).containsExactly(2, 1));
 	}
 
 	@Test
