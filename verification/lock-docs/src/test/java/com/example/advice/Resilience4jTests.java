@@ -101,7 +101,15 @@ class Resilience4jTests {
 	@ParameterizedTest
 	@ValueSource(classes = { TimeLimiterAspect.class, RetryAspect.class, BulkheadAspect.class })
 	void aspectThatCannotBeFoundIsReportedOnce(Class<?> aspect, CapturedOutput output) {
-		ApplicationContextRunner runner = RetryOrder.application().withClassLoader(new FilteredClassLoader(aspect));
+		ApplicationContextRunner runner = RetryOrder.application().withClassLoader(new FilteredClassLoader(aspect) {
+
+			// The proxies have to be in the class loader of their package-private targets
+			@Override
+			public ClassLoader getOriginalClassLoader() {
+				return getParent();
+			}
+
+		});
 		runner.withBean(Bank.class).withBean(Caller.class).run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).doesNotContain(UNCHECKED);
 		runner.withBean(Harmful.class).withBean(Pooled.class).run((context) -> assertThat(context).hasNotFailed());
