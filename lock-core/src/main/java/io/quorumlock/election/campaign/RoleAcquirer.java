@@ -130,8 +130,8 @@ final class RoleAcquirer {
 	}
 
 	/**
-	 * Returns when this instance last polled, attempted or led, by the ticker. Any
-	 * thread may call this.
+	 * Returns when this instance last polled, attempted or led, by the ticker. Any thread
+	 * may call this.
 	 */
 	long activeAt() {
 		return this.activeAt;

@@ -111,8 +111,7 @@ record LoginDetails(String server, String database, String schema, String user, 
 	 * one.
 	 */
 	@Nullable String differenceFromWrapped(LoginDetails wrapped, Dialect dialect) {
-		String expected = (dialect == Dialect.POSTGRESQL || this.database.isEmpty()) ? wrapped.database
-				: this.database;
+		String expected = (dialect == Dialect.POSTGRESQL || this.database.isEmpty()) ? wrapped.database : this.database;
 		return (this.isReadOnly && !wrapped.isReadOnly) ? "is read-only"
 				: differenceFrom(wrapped, expected, wrapped.user);
 	}

@@ -197,10 +197,8 @@ class ConsolePageTests {
 	}
 
 	private String html() {
-		return new ConsolePage(
-				new Overview("a", "shop", NOW, new StoreTable(this.health, Map.of("db", "PostgreSQL")),
-						new HeldLocks(this.locks, this.complete), this.roles, this.waits, this.holds, this.losses,
-						this.terms),
+		return new ConsolePage(new Overview("a", "shop", NOW, new StoreTable(this.health, Map.of("db", "PostgreSQL")),
+				new HeldLocks(this.locks, this.complete), this.roles, this.waits, this.holds, this.losses, this.terms),
 				new JobTable(List.of(), NOW, null), this.instances, new ConsoleLinks("console", "locks", null, null),
 				(lock) -> lock.name().equals("nightly"))
 			.html();

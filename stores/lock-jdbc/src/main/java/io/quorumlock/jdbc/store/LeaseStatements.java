@@ -145,8 +145,7 @@ final class LeaseStatements {
 		String incarnation = "(select n.started_at from lock_node n where n.id = 1 and " + isPresent + ")";
 		this.read = "select " + dialect.clockMicros() + " as now_micros, " + dialect.process() + " as process, "
 				+ "n.started_at, n.votes_from, n.longest_lease, n.server as run, " + dialect.server()
-				+ " as genuine_run, n.written_by as node_origin, " + dialect.writtenBy()
-				+ " as genuine_node_origin, "
+				+ " as genuine_run, n.written_by as node_origin, " + dialect.writtenBy() + " as genuine_node_origin, "
 				+ "m.fence as names_marker, m.successor as cause, m.next_session_id as names_origin, "
 				+ dialect.origin("m", "name", prefix) + " as genuine_names_origin, "
 				+ "g.incarnation as sessions_marker, g.holder as sessions_origin, "

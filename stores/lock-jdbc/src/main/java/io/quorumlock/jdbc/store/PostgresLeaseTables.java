@@ -356,8 +356,9 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private boolean changeAndPublish(String update, Object[] values, List<NodeDecision.Message> messages)
 			throws SQLException {
-		SqlCall call = this.runner.prepare("with changed as (" + update + " returning 1) select "
-				+ "pg_notify(m.channel, m.text) from changed, unnest(?::text[], ?::text[]) as m(channel, text)",
+		SqlCall call = this.runner.prepare(
+				"with changed as (" + update + " returning 1) select "
+						+ "pg_notify(m.channel, m.text) from changed, unnest(?::text[], ?::text[]) as m(channel, text)",
 				values);
 		setMessages(call, values.length + 1, messages);
 		try (ResultSet published = call.executeQuery()) {

@@ -84,8 +84,7 @@ public final class Schema {
 
 	/** The statements that let a user work with the tables. */
 	public static String grants(Dialect dialect, String prefix, String user) {
-		String grantee = dialect.isMySqlOrMariaDb()
-				? "`" + user.replaceFirst("@[^@]*$", "").replace("`", "``") + "`"
+		String grantee = dialect.isMySqlOrMariaDb() ? "`" + user.replaceFirst("@[^@]*$", "").replace("`", "``") + "`"
 				: '"' + user.replace("\"", "\"\"") + '"';
 		return tables(dialect).stream()
 			.map((table) -> "grant select, insert, update, delete on " + prefix + table + " to " + grantee + ";\n")

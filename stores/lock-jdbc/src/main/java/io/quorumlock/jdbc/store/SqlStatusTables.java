@@ -171,9 +171,9 @@ class SqlStatusTables implements StatusTables {
 	final boolean hasMembers(String condition, Object... values) throws SQLException {
 		TableLock lock = this.tables.instances().lock();
 		try {
-			return this.hasInstances && (lock.blocksReads() || exist("select count(*) from lock_instance i where "
-					+ IS_MEMBER + " and i.expires_at > " + this.runner.dialect.clockMillis() + " and " + condition,
-					values));
+			return this.hasInstances && (lock.blocksReads()
+					|| exist("select count(*) from lock_instance i where " + IS_MEMBER + " and i.expires_at > "
+							+ this.runner.dialect.clockMillis() + " and " + condition, values));
 		}
 		catch (SQLException ex) {
 			lock.requireTimeout(ex);
