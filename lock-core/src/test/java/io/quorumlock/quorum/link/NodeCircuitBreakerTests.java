@@ -18,8 +18,8 @@ class NodeCircuitBreakerTests {
 	@CsvSource({ "++++++++, CLOSED", "-----, CLOSED", "------, OPEN", "++---, CLOSED", "+++---, OPEN",
 			"++++++++--, CLOSED", "++++++++---, OPEN", "------+, CLOSED", "------r, CLOSED", "+++r---, CLOSED" })
 	void opensWhenHalfOfTheLastSixCallsHaveFailed(String calls, String state) {
-		NodeCircuitBreaker breaker = new NodeCircuitBreaker("a", LinkSettings.withTimeout(Duration.ofHours(1)),
-				Ticker.system());
+		NodeCircuitBreaker breaker = new NodeCircuitBreaker("a",
+				LinkSettings.withTimeouts(Duration.ofHours(1), Duration.ofHours(1), Duration.ZERO), Ticker.system());
 		for (int i = 0; i < calls.length(); i++) {
 			switch (calls.charAt(i)) {
 				case '+' -> breaker.succeeded(1);

@@ -106,7 +106,7 @@ class JobPollerTests {
 	@Test
 	void failureOfTheStoreIsNotAnError() {
 		useStore((key) -> CompletableFuture
-			.failedFuture(QuorumUnavailableException.ofCheckpoint(LOCK, Duration.ZERO, 1, List.of())));
+			.failedFuture(QuorumUnavailableException.ofCheckpoint(LOCK, Duration.ZERO, 1, List.of(), false)));
 		try (Warnings warnings = new Warnings(JobPoller.class)) {
 			pollerWith(Runnable::run);
 			assertThat(warnings.messages()).isEmpty();
