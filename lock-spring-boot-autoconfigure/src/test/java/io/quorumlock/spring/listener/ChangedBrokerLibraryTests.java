@@ -1,6 +1,7 @@
 package io.quorumlock.spring.listener;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 
@@ -18,6 +19,7 @@ import io.quorumlock.testkit.Await;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,9 +42,12 @@ import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.kafka.annotation.EnableKafka;
 import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.annotation.RetryableTopic;
 import org.springframework.kafka.config.ConcurrentKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
+import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.scheduling.TaskScheduler;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.Mockito.RETURNS_DEFAULTS;
@@ -80,6 +85,37 @@ class ChangedBrokerLibraryTests {
 				assertThat(registry.getListenerContainer("plain").isRunning()).isTrue();
 				assertReported(context, warnings, name);
 			});
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(KAFKA + "EndpointHandlerMethod")
+	void retryTopicsOfAListenerThatCannotBeGuardedGetNoContainers(String prefix, String name) {
+		try (Warnings warnings = new Warnings("io.quorumlock")) {
+			kafka(RetriedOrders.class)
+				.withBean("defaultRetryTopicKafkaTemplate", KafkaTemplate.class, () -> mock(KafkaTemplate.class))
+				.withBean(TaskScheduler.class, () -> mock(TaskScheduler.class))
+				.run((context) -> {
+					assertThat(context.getBean(KafkaListenerEndpointRegistry.class).getListenerContainerIds())
+						.noneMatch((id) -> id.equals("orders") || id.contains("retry"));
+					assertReported(context, warnings, name);
+				});
+		}
+	}
+
+	@Test
+	void containerStopsInTheUsualWayIfItsAdapterCannotStopIt() {
+		FakeContainer container = new FakeContainer();
+		BrokerAdapter broker = mock(BrokerAdapter.class, (call) -> {
+			throw new NoSuchMethodError("setForceCloseChannel");
+		});
+		try (Warnings warnings = new Warnings(LibraryChange.class)) {
+			new BrokerContainer(new LeaderListener("orders", "orders", List.of()), container, true, broker, container,
+					() -> true)
+				.stop(() -> {
+				});
+			assertThat(container.stops).hasValue(1);
+			assertWarnedOf(warnings, "setForceCloseChannel", 1);
 		}
 	}
 
@@ -217,6 +253,16 @@ class ChangedBrokerLibraryTests {
 		@KafkaListener(id = "orders", topics = "orders")
 		public CompletableFuture<Void> orders(String message) {
 			return CompletableFuture.completedFuture(null);
+		}
+
+	}
+
+	static class RetriedOrders {
+
+		@LeaderOnly("orders")
+		@RetryableTopic(attempts = "2", autoCreateTopics = "false")
+		@KafkaListener(id = "orders", topics = "orders")
+		public void orders(String message) {
 		}
 
 	}

@@ -26,6 +26,7 @@ record GuardedListener<E>(Consumer<E> step) implements InvocationHandler {
 		events.getEventListenerGroup(type).appendListener(proxy(type, Last.class, step));
 	}
 
+	@SuppressWarnings("unchecked") // Hibernate 6.6 returns a raw class
 	private static <L> L proxy(EventType<L> type, Class<?> position, Consumer<?> step) {
 		Class<L> listener = type.baseListenerInterface();
 		return listener.cast(Proxy.newProxyInstance(position.getClassLoader(), new Class<?>[] { listener, position },
