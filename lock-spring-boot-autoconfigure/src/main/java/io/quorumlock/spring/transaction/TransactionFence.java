@@ -98,19 +98,11 @@ public final class TransactionFence {
 	private final Map<QuorumLease, ReaderSlotToken> readerSlotTokens = Collections.synchronizedMap(new WeakHashMap<>());
 
 	/**
-	 * Creates a fence for transactions.
+	 * Creates a fence for transactions in which all tenants share the fence table that is
+	 * beside the other tables for locks.
 	 * @param only the database of the locks, which already has the table, or {@code null}
 	 * to fence all databases
 	 * @param later runs tasks after a few seconds
-	 */
-	public TransactionFence(Fence fence, @Nullable DataSource only, Function<LockName, List<String>> names,
-			Ticker ticker, Delay later) {
-		this(fence, only, (dataSource) -> null, names, ticker, later, null);
-	}
-
-	/**
-	 * Creates a fence for transactions in which all tenants share the fence table that is
-	 * beside the other tables for locks.
 	 * @param waitTime how long to wait for former holders, or {@code null} for the
 	 * default
 	 */

@@ -55,9 +55,9 @@ final class Depositor {
 				: RedisLocks.builder().nodes(redis.toArray(String[]::new)).settings(settings).connect();
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(dataSource);
 		if (fenced) {
-			TransactionFence fence = new TransactionFence(new Fence("lock_"), null, settings::fullNames,
+			TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (any) -> null, settings::fullNames,
 					Ticker.system(), (task) -> () -> {
-					});
+					}, null);
 			manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> fence)));
 		}
 		this.transactions = new TransactionTemplate(manager);

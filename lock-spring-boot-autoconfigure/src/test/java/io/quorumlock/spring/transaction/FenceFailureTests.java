@@ -193,12 +193,12 @@ class FenceFailureTests {
 		this.token += 10;
 		this.delayed.clear();
 		this.pool = new FailingPool(connection);
-		this.fence = new TransactionFence(new Fence("lock_"), null, (lock) -> List.of(lock.name()), Ticker.system(),
-				(task) -> {
+		this.fence = new TransactionFence(new Fence("lock_"), null, (any) -> null, (lock) -> List.of(lock.name()),
+				Ticker.system(), (task) -> {
 					this.delayed.add(task);
 					return () -> {
 					};
-				});
+				}, null);
 		if (path.start() == Start.TABLE_MISSING || path.start() == Start.TABLE_FORBIDDEN) {
 			this.observer.execute("drop table if exists lock_fence");
 		}

@@ -52,9 +52,9 @@ class JpaFenceTests {
 		this.factory.setManagedTypes(PersistenceManagedTypes.of(Account.class.getName()));
 		this.factory.afterPropertiesSet();
 		this.entities = SharedEntityManagerCreator.createSharedEntityManager(this.factory.getObject());
-		TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (lock) -> List.of("shop/" + lock),
-				Ticker.system(), (task) -> () -> {
-				});
+		TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (any) -> null,
+				(lock) -> List.of("shop/" + lock), Ticker.system(), (task) -> () -> {
+				}, null);
 		JpaTransactionManager manager = new JpaTransactionManager(this.factory.getObject());
 		manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> fence)));
 		this.transactions = new TransactionTemplate(manager);

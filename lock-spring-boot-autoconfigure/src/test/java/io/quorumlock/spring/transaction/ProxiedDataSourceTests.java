@@ -100,9 +100,9 @@ class ProxiedDataSourceTests {
 	}
 
 	private void fence(DataSource ofLocks, boolean byDefault) throws SQLException {
-		this.fence = new TransactionFence(new Fence("lock_"), byDefault ? ofLocks : null,
+		this.fence = new TransactionFence(new Fence("lock_"), byDefault ? ofLocks : null, (any) -> null,
 				(lock) -> List.of(lock.name()), Ticker.system(), (task) -> () -> {
-				});
+				}, null);
 		this.fence.prepare(ofLocks);
 	}
 

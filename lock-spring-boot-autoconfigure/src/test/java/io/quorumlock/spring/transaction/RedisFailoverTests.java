@@ -141,9 +141,9 @@ class RedisFailoverTests {
 			throws Exception {
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(database);
 		if (fenced) {
-			TransactionFence fence = new TransactionFence(new Fence("lock_"), null,
+			TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (any) -> null,
 					locks.engine().settings()::fullNames, Ticker.system(), (task) -> () -> {
-					});
+					}, null);
 			fence.prepare(database);
 			manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> fence)));
 		}

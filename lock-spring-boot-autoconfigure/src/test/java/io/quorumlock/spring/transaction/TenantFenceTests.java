@@ -216,8 +216,8 @@ class TenantFenceTests {
 
 	/** As with {@code lock.fence-transactions: true}. */
 	private TransactionFence everyDatabase(String prefix) throws SQLException {
-		TransactionFence fence = new TransactionFence(new Fence(prefix), null, (lock) -> List.of(lock.name()),
-				Ticker.system(), TenantDatabase::never);
+		TransactionFence fence = new TransactionFence(new Fence(prefix), null, (any) -> null,
+				(lock) -> List.of(lock.name()), Ticker.system(), TenantDatabase::never, null);
 		fence.prepare(this.dataSource);
 		this.transactions = TenantDatabase.fenced(new DataSourceTransactionManager(this.dataSource), fence);
 		return fence;

@@ -150,8 +150,9 @@ class TransactionFenceTests {
 		this.jdbc.execute("drop table if exists lock_fence");
 		this.jdbc.execute("create table account (balance int)");
 		this.jdbc.execute("insert into account values (0)");
-		this.fence = new TransactionFence(new Fence("lock_"), null,
-				(lock) -> lock.keys().isEmpty() ? List.of(lock.name()) : lock.keys(), Ticker.system(), this::later);
+		this.fence = new TransactionFence(new Fence("lock_"), null, (any) -> null,
+				(lock) -> lock.keys().isEmpty() ? List.of(lock.name()) : lock.keys(), Ticker.system(), this::later,
+				null);
 		this.fence.prepare(this.dataSource);
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(this.dataSource);
 		manager
@@ -371,8 +372,8 @@ class TransactionFenceTests {
 	@Test
 	void onlyTheDatabaseOfTheLocksIsFencedUnlessMoreIsWished() throws Exception {
 		use("postgresql", "READ_COMMITTED", true);
-		TransactionFence only = new TransactionFence(new Fence("missing_"), dataSource("h2"), (lock) -> List.of("a"),
-				Ticker.system(), this::later);
+		TransactionFence only = new TransactionFence(new Fence("missing_"), dataSource("h2"), (any) -> null,
+				(lock) -> List.of("a"), Ticker.system(), this::later, null);
 		DataSourceTransactionManager manager = new DataSourceTransactionManager(this.dataSource);
 		manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> only)));
 		this.transactions.setTransactionManager(manager);
@@ -407,8 +408,8 @@ class TransactionFenceTests {
 		use("postgresql", "READ_COMMITTED", true);
 		for (int i = 0; i < Cases.count(5, 20); i++) {
 			this.jdbc.execute("drop table lock_fence");
-			TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (lock) -> List.of(),
-					Ticker.system(), this::later);
+			TransactionFence fence = new TransactionFence(new Fence("lock_"), null, (any) -> null, (lock) -> List.of(),
+					Ticker.system(), this::later, null);
 			CompletableFuture.allOf(IntStream.range(0, 4).mapToObj((instance) -> CompletableFuture.runAsync(() -> {
 				try {
 					fence.prepare(this.dataSource);
