@@ -17,11 +17,8 @@ import io.quorumlock.jdbc.store.FenceSetupCommits;
 import io.quorumlock.jdbc.store.FenceSetupCommits.Work;
 import io.quorumlock.jdbc.store.FenceTables;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
-import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
@@ -32,8 +29,6 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
  * {@link DataSourceIdentity} recognizes behind proxies. Thread-safe.
  */
 final class FencedDatabases {
-
-	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
 
 	private final Fence fence;
 
@@ -53,8 +48,6 @@ final class FencedDatabases {
 	private final Map<DataSource, String> schemaAtStartup = new ConcurrentHashMap<>();
 
 	private final Map<DataSource, FenceTables> tables = new ConcurrentHashMap<>();
-
-	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	/** The pools whose databases are known to have the table. */
 	private final Set<DataSource> prepared = Collections
@@ -82,21 +75,11 @@ final class FencedDatabases {
 			this.unfenced.onOther(dataSource);
 			return false;
 		}
-		return this.only == null || !isRouter(dataSource);
-	}
-
-	/**
-	 * Returns whether a {@code DataSource} is a router, and warns once if it is. A router
-	 * may lead to databases without the fence table, so it is fenced only on request.
-	 */
-	private boolean isRouter(DataSource dataSource) {
-		boolean router = dataSource instanceof AbstractRoutingDataSource;
-		if (router) {
-			this.warnOnce.atWarn()
-				.log("Transactions under a lock are not fenced, because their DataSource routes to several "
-						+ "databases. Set 'lock.fence-transactions' to true to fence them, or to false to accept that");
+		if (this.only != null && dataSource instanceof AbstractRoutingDataSource) {
+			this.unfenced.onRouter();
+			return false;
 		}
-		return router;
+		return true;
 	}
 
 	/**

@@ -38,6 +38,15 @@ final class UnfencedTransactions {
 	}
 
 	/**
+	 * Warns of a router, which may lead to databases without the fence table, and so is
+	 * fenced only on request.
+	 */
+	void onRouter() {
+		warn("Transactions under a lock are not fenced, because their DataSource routes to several "
+				+ "databases. Set 'lock.fence-transactions' to true to fence them, or to false to accept that");
+	}
+
+	/**
 	 * Warns of a transaction that a router has led to a database without a fence table.
 	 * @param missing says which table is missing where, and how to create it
 	 */
