@@ -10,7 +10,7 @@
 		</encoder>
 	</appender>
 	<!-- Tests make listeners fail on purpose -->
-	<logger name="io.quorumlock.election.term.RoleEvents" level="OFF"/>
+	<logger name="io.quorumlock.election.term.RoleEventDispatcher" level="OFF"/>
 	<!-- Leases are lost by the thousand in simulated histories -->
 	<logger name="io.quorumlock.quorum" level="ERROR"/>
 	<logger name="io.quorumlock.election" level="ERROR"/>

@@ -9,8 +9,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.quorumlock.node.LeaseNode;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -31,7 +31,7 @@ public final class LockAssembly {
 
 	private final QuorumSettings settings;
 
-	private final Member member;
+	private final RegisteredLockManager member;
 
 	private @Nullable Executor callbacks;
 
@@ -42,7 +42,7 @@ public final class LockAssembly {
 	public LockAssembly(QuorumSettings settings) {
 		Duration longestLease = settings.restartGuard().isZero() ? settings.leaseTime() : settings.restartGuard();
 		this.settings = settings;
-		this.member = Member.madeByHand(settings.namespace(), settings.instanceId(), longestLease);
+		this.member = RegisteredLockManager.madeByHand(settings.namespace(), settings.instanceId(), longestLease);
 	}
 
 	/**
@@ -62,7 +62,7 @@ public final class LockAssembly {
 	}
 
 	/** Returns the member under which the nodes register the lock manager. */
-	public Member member() {
+	public RegisteredLockManager member() {
 		return this.member;
 	}
 

@@ -113,7 +113,7 @@ public final class LeaseScope implements AutoCloseable {
 	 * Returns the lease with which this thread already holds a lock, or {@code null} if
 	 * no single scope covers the lock. A nested invocation shares that lease instead of
 	 * acquiring its own. This is a shortcut for the usual nested call, which needs no
-	 * {@link Reentry}.
+	 * {@link ReentrantJoin}.
 	 */
 	public static @Nullable SharedLease find(Object source, LockName lock) {
 		for (LeaseScope scope = CURRENT.get(); scope != null; scope = scope.outer) {

@@ -7,9 +7,9 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockedAction;
 import io.quorumlock.internal.LeaseScope;
-import io.quorumlock.internal.Reentry;
+import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
-import io.quorumlock.internal.StackReserve;
+import io.quorumlock.internal.StackSpaceCheck;
 import io.quorumlock.quorum.engine.ActionContext;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,7 @@ final class LockedExecution {
 		if (LeaseScope.depth() == 0 && kept.isEmpty()) {
 			return acquire(request);
 		}
-		StackReserve.toJoin();
+		StackSpaceCheck.toJoin();
 		SharedLease outer = LeaseScope.find(this.locks, request.lock());
 		// In a coroutine, the outer invocation may end on another thread at any time
 		if (outer != null && outer.allows(request.access()) && outer.join()) {
@@ -58,7 +58,7 @@ final class LockedExecution {
 		}
 		List<SharedLease> held = new ArrayList<>(kept);
 		held.addAll(LeaseScope.shared(true));
-		Reentry reentry = Reentry.ofKeys(held, this.locks, request, List.of());
+		ReentrantJoin reentry = ReentrantJoin.ofKeys(held, this.locks, request, List.of());
 		if (reentry.isComplete()) {
 			return reentry.lease();
 		}

@@ -167,7 +167,7 @@ public final class EngineLoop implements Timers, AutoCloseable {
 		try {
 			Runnable task;
 			for (int i = 0; i < TASKS_IN_A_ROW && (task = this.tasks.poll()) != null; i++) {
-				EngineTasks.run(task, this.watchdog);
+				EngineTaskRunner.run(task, this.watchdog);
 			}
 		}
 		finally {

@@ -23,14 +23,14 @@ public final class ExecutorTimers implements Timers {
 
 	@Override
 	public void execute(Runnable task) {
-		this.executor.execute(() -> EngineTasks.run(task, this.executor));
+		this.executor.execute(() -> EngineTaskRunner.run(task, this.executor));
 	}
 
 	@Override
 	public Timer schedule(long delayNanos, Runnable task) {
 		try {
-			ScheduledFuture<?> future = this.executor.schedule(() -> EngineTasks.run(task, this.executor), delayNanos,
-					TimeUnit.NANOSECONDS);
+			ScheduledFuture<?> future = this.executor.schedule(() -> EngineTaskRunner.run(task, this.executor),
+					delayNanos, TimeUnit.NANOSECONDS);
 			return () -> future.cancel(false);
 		}
 		catch (RejectedExecutionException ex) {

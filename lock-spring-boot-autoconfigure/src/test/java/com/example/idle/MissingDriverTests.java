@@ -16,7 +16,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.spring.autoconfigure.store.MissingStore;
+import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.FreePorts;
 import io.r2dbc.spi.ConnectionFactory;
@@ -112,7 +112,7 @@ class MissingDriverTests {
 
 	@Test
 	void locksDoNotMoveFromRedisToTheDataSource(@TempDir Path lightStarter) throws IOException {
-		Path marker = lightStarter.resolve(MissingStore.LIGHT_STARTER);
+		Path marker = lightStarter.resolve(NoStorePolicy.LIGHT_STARTER);
 		Files.createDirectories(marker.getParent());
 		Files.createFile(marker);
 		try (URLClassLoader loader = new URLClassLoader(new URL[] { lightStarter.toUri().toURL() },

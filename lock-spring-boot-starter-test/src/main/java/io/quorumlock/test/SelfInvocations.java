@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.method.SelfCalls;
+import io.quorumlock.spring.method.SelfCallFinder;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -44,7 +44,7 @@ public final class SelfInvocations {
 	 * the method that it calls
 	 */
 	public static void assertNone(Class<?>... types) {
-		List<String> calls = Stream.of(types).flatMap((type) -> SelfCalls.find(type).stream()).distinct().toList();
+		List<String> calls = Stream.of(types).flatMap((type) -> SelfCallFinder.find(type).stream()).distinct().toList();
 		if (!calls.isEmpty()) {
 			throw new AssertionError(String.join(System.lineSeparator(), calls));
 		}

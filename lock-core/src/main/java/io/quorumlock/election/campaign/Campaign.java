@@ -16,7 +16,7 @@ import io.quorumlock.election.RevokeCause;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.election.term.TermLifecycle;
-import io.quorumlock.election.term.Transitions;
+import io.quorumlock.election.term.TransitionHistory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  * tries to acquire the role's lease, leads for one {@link TermLifecycle term}, cools
  * down, and tries again, until it is paused or stopped.
  * <p>
- * This class only connects the parts, which share one state in {@link Transitions}:
+ * This class only connects the parts, which share one state in {@link TransitionHistory}:
  * <ul>
  * <li>{@link RoleAcquirer} runs the states of a follower: {@code STANDBY},
  * {@code ACQUIRING} and {@code COOLDOWN}.</li>
  * <li>{@link TermLifecycle} runs all other states, from the grant to the end of a
  * term.</li>
- * <li>{@link LeaderTracker} remembers who leads, and {@link Candidates} who else
+ * <li>{@link LeaderTracker} remembers who leads, and {@link CandidateTracker} who else
  * campaigns. {@link PreemptionCheck} lets a leader make way for a better candidate.</li>
  * </ul>
  * <p>
@@ -60,11 +60,11 @@ final class Campaign {
 
 	final RoleChannel channel;
 
-	final Transitions transitions = new Transitions();
+	final TransitionHistory transitions = new TransitionHistory();
 
 	final LeaderTracker leaders;
 
-	final Candidates candidates;
+	final CandidateTracker candidates;
 
 	final RoleAcquirer acquirer;
 
@@ -88,12 +88,12 @@ final class Campaign {
 
 	boolean ended;
 
-	Campaign(RoleContext context, RoleChannel channel, LeaderCounts counts) {
+	Campaign(RoleContext context, RoleChannel channel, RolesPerInstance counts) {
 		this.context = context;
 		this.channel = channel;
 		this.firstAttempt = new FirstAttempt(context);
 		this.leaders = new LeaderTracker(context);
-		this.candidates = new Candidates(context, channel, counts, this::isAvailable);
+		this.candidates = new CandidateTracker(context, channel, counts, this::isAvailable);
 		this.acquirer = new RoleAcquirer(context, this.transitions, this.leaders, this::isCampaigning,
 				this.candidates::standBackNanos, this::beginTerm, this.firstAttempt);
 

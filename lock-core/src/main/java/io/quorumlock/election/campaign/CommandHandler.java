@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param term supplies the term that this instance leads, or {@code null} if it is a
  * follower
  */
-record CommandHandler(RoleContext context, RoleChannel channel, LeaderTracker leaders, Candidates candidates,
+record CommandHandler(RoleContext context, RoleChannel channel, LeaderTracker leaders, CandidateTracker candidates,
 		Supplier<@Nullable TermLifecycle> term) {
 
 	CommandResult handle(LeadershipCommand command) {

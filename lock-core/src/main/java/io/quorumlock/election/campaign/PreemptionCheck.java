@@ -17,13 +17,13 @@ final class PreemptionCheck {
 
 	private final RoleContext context;
 
-	private final Candidates candidates;
+	private final CandidateTracker candidates;
 
 	private final Supplier<@Nullable TermLifecycle> term;
 
 	private Timers.@Nullable Timer next;
 
-	PreemptionCheck(RoleContext context, Candidates candidates, Supplier<@Nullable TermLifecycle> term) {
+	PreemptionCheck(RoleContext context, CandidateTracker candidates, Supplier<@Nullable TermLifecycle> term) {
 		this.context = context;
 		this.candidates = candidates;
 		this.term = term;

@@ -18,7 +18,7 @@ import io.quorumlock.election.Leadership;
 import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.LeadershipListener;
 import io.quorumlock.election.term.RoleContext;
-import io.quorumlock.election.term.RoleEvents;
+import io.quorumlock.election.term.RoleEventDispatcher;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPreparation;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -39,7 +39,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 
 	private final Function<String, RoleSettings> settings;
 
-	private final Function<String, RoleEvents> events;
+	private final Function<String, RoleEventDispatcher> events;
 
 	private final LeaderGate.Factory gates;
 
@@ -54,19 +54,19 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	 */
 	public QuorumLeaderElection(QuorumLockManager manager, Function<String, RoleSettings> settings,
 			LeadershipListener listener) {
-		this(manager.engine(), settings, (role) -> RoleEvents.threaded(role, manager.engine().ticker(), listener),
-				LeaderGate::new);
+		this(manager.engine(), settings,
+				(role) -> RoleEventDispatcher.threaded(role, manager.engine().ticker(), listener), LeaderGate::new);
 	}
 
 	/** Creates an election that delivers all events on the given executor. */
 	public QuorumLeaderElection(QuorumLockManager manager, Function<String, RoleSettings> settings,
 			LeadershipListener listener, Executor events) {
-		this(manager.engine(), settings, (role) -> new RoleEvents(role, manager.engine().ticker(), listener, events),
-				LeaderGate::new);
+		this(manager.engine(), settings,
+				(role) -> new RoleEventDispatcher(role, manager.engine().ticker(), listener, events), LeaderGate::new);
 	}
 
 	QuorumLeaderElection(LockEngine engine, Function<String, RoleSettings> settings,
-			Function<String, RoleEvents> events, LeaderGate.Factory gates) {
+			Function<String, RoleEventDispatcher> events, LeaderGate.Factory gates) {
 		this.engine = engine;
 		this.settings = settings;
 		this.events = events;
@@ -200,7 +200,8 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	private CampaignLeadership newCampaign(String role) {
 		RoleContext context = new RoleContext(role, this.engine, this.settings.apply(role), this.events.apply(role),
 				this.gates, new CopyOnWriteArrayList<>());
-		return new CampaignLeadership(new Campaign(context, this.channel, new LeaderCounts(this.campaigns.values())));
+		return new CampaignLeadership(
+				new Campaign(context, this.channel, new RolesPerInstance(this.campaigns.values())));
 	}
 
 	private void receive(RoleMessage message) {

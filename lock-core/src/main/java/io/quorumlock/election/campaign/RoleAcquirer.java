@@ -12,7 +12,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.term.RoleContext;
-import io.quorumlock.election.term.Transitions;
+import io.quorumlock.election.term.TransitionHistory;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.engine.LockEngine;
@@ -40,7 +40,7 @@ final class RoleAcquirer {
 
 	private final RoleContext context;
 
-	private final Transitions transitions;
+	private final TransitionHistory transitions;
 
 	private final LeaderTracker leaders;
 
@@ -76,7 +76,7 @@ final class RoleAcquirer {
 
 	private Timers.@Nullable Timer cooldown;
 
-	RoleAcquirer(RoleContext context, Transitions transitions, LeaderTracker leaders, BooleanSupplier eligible,
+	RoleAcquirer(RoleContext context, TransitionHistory transitions, LeaderTracker leaders, BooleanSupplier eligible,
 			LongSupplier standBackNanos, BiConsumer<Lease, @Nullable String> won, FirstAttempt firstAttempt) {
 		this.context = context;
 		this.transitions = transitions;

@@ -12,7 +12,7 @@ import io.quorumlock.time.Timers;
  * What a campaign shares with its terms: the role, its settings, the engine that talks to
  * the store, and the delivery of events.
  */
-public record RoleContext(String role, LockEngine engine, RoleSettings settings, RoleEvents events,
+public record RoleContext(String role, LockEngine engine, RoleSettings settings, RoleEventDispatcher events,
 		LeaderGate.Factory gates, Collection<StepDownPreparation> preparations) {
 
 	public String self() {

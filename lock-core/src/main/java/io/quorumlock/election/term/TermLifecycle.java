@@ -48,7 +48,7 @@ public final class TermLifecycle {
 
 	private final RoleContext context;
 
-	private final Transitions transitions;
+	private final TransitionHistory transitions;
 
 	private final LeaderGate gate;
 
@@ -87,7 +87,7 @@ public final class TermLifecycle {
 	private volatile boolean over;
 
 	/** Creates the term for a lease that was just granted. */
-	public TermLifecycle(RoleContext context, Transitions transitions, Lease lease, Listener listener) {
+	public TermLifecycle(RoleContext context, TransitionHistory transitions, Lease lease, Listener listener) {
 		this.context = context;
 		this.transitions = transitions;
 		this.listener = listener;

@@ -26,7 +26,10 @@ final class InstanceQuery {
 	/** How late a renewal may be before its instance counts as silent. */
 	private static final Duration GRACE = Duration.ofSeconds(10);
 
-	/** The id of a {@link Member}. Its suffix is the major and the minor version. */
+	/**
+	 * The id of a {@link RegisteredLockManager}. Its suffix is the major and the minor
+	 * version.
+	 */
 	private static final Pattern VERSIONED = Pattern.compile(".*/[0-9a-f]{32}(\\d)(\\d)");
 
 	private final Duration lifetime;
@@ -91,7 +94,7 @@ final class InstanceQuery {
 		if (suffix.matches()) {
 			return suffix.group(1) + "." + suffix.group(2);
 		}
-		return Member.isOlder(id) ? "0.2" : null;
+		return RegisteredLockManager.isOlder(id) ? "0.2" : null;
 	}
 
 }

@@ -107,7 +107,7 @@ public final class NodeSetGuard {
 	}
 
 	/** Returns the registration of this instance. Any thread may call this. */
-	public Member member() {
+	public RegisteredLockManager member() {
 		return this.settings.member();
 	}
 

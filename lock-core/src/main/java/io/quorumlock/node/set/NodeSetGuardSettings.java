@@ -16,11 +16,11 @@ import java.util.function.Supplier;
  * @param elsewhere supplies the instances that were last seen in stores that this
  * instance searches but does not use for locks. It must not block
  */
-public record NodeSetGuardSettings(Member member, String format, int quorum, Duration pause,
+public record NodeSetGuardSettings(RegisteredLockManager member, String format, int quorum, Duration pause,
 		Predicate<PeerNodeSet> refusesFor, Supplier<List<PeerNodeSet>> elsewhere) {
 
 	/** Creates the usual settings, for an instance that searches no other store. */
-	public static NodeSetGuardSettings of(Member member, String format, int quorum, boolean refuses) {
+	public static NodeSetGuardSettings of(RegisteredLockManager member, String format, int quorum, boolean refuses) {
 		return new NodeSetGuardSettings(member, format, quorum, Duration.ofSeconds(15), (other) -> refuses, List::of);
 	}
 

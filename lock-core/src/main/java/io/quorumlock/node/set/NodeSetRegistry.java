@@ -27,7 +27,7 @@ public interface NodeSetRegistry {
 
 	/**
 	 * Reads for how long the entry of each instance that keeps its locks on this server
-	 * still counts, by the ids of the {@linkplain Member members}.
+	 * still counts, by the ids of the {@linkplain RegisteredLockManager members}.
 	 */
 	CompletionStage<Map<String, Duration>> members();
 

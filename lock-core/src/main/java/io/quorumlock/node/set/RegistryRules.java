@@ -11,7 +11,8 @@ import java.util.Map;
  * A <em>resident</em> of a store is an instance that keeps its locks there. A
  * <em>visitor</em> keeps its locks elsewhere, and only looks for other instances. Two
  * residents always count for each other. As soon as one of the two is a visitor, they
- * count only if they {@linkplain Member#mustShareStoreWith must share a store}.
+ * count only if they {@linkplain RegisteredLockManager#mustShareStoreWith must share a
+ * store}.
  */
 public enum RegistryRules {
 
@@ -33,7 +34,7 @@ public enum RegistryRules {
 	 * @param entries the node sets by the ids of their members. The node set of a visitor
 	 * is marked as {@link PeerNodeSet#elsewhere()}
 	 */
-	public List<PeerNodeSet> peers(Member self, Map<String, PeerNodeSet> entries) {
+	public List<PeerNodeSet> peers(RegisteredLockManager self, Map<String, PeerNodeSet> entries) {
 		return entries.entrySet()
 			.stream()
 			.filter((entry) -> counts(self, entry.getKey(), !entry.getValue().elsewhere()))
@@ -41,7 +42,7 @@ public enum RegistryRules {
 			.toList();
 	}
 
-	private boolean counts(Member self, String id, boolean isResident) {
+	private boolean counts(RegisteredLockManager self, String id, boolean isResident) {
 		if (id.equals(self.id())) {
 			return false;
 		}

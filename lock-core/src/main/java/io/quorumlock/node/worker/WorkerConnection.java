@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
 import org.jspecify.annotations.Nullable;
 
@@ -43,17 +43,17 @@ public interface WorkerConnection {
 	 * @throws io.quorumlock.node.set.BlockedRegistryException if the request would hold
 	 * up lock operations, and the connection remains usable
 	 */
-	RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) throws Exception;
+	RegisteredPeers meet(RegisteredLockManager self, String identity, @Nullable PeerNodeSet own) throws Exception;
 
 	/**
 	 * Reads for how long the entry of each instance that keeps its locks in this store
 	 * still counts, by the ids of the members in the namespace of the given member.
 	 * @return nothing if the store refuses the query, but the connection still works
 	 */
-	Optional<Map<String, Duration>> members(Member self) throws Exception;
+	Optional<Map<String, Duration>> members(RegisteredLockManager self) throws Exception;
 
 	/** Removes the registration of an instance. */
-	void withdraw(Member self) throws Exception;
+	void withdraw(RegisteredLockManager self) throws Exception;
 
 	/**
 	 * Removes what is no longer needed from one page of names.

@@ -19,11 +19,11 @@ import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeLifecycle;
 import io.quorumlock.node.connection.ReconnectScheduler;
 import io.quorumlock.node.set.BlockedRegistryException;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.NodeSetRegistry;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.worker.BatchQueue.Batch;
 import io.quorumlock.time.DefaultTimes;
 import io.quorumlock.time.Ticker;
@@ -86,7 +86,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		this.name = name;
 		this.label = label;
 		this.guard = guard;
-		this.registry = new WorkerRegistry(this, guard);
+		this.registry = new WorkerNodeSetRegistry(this, guard);
 		this.ticker = ticker;
 		this.thread = timers;
 		this.worker = new Worker(threadName);
@@ -101,7 +101,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	 * Returns the guard's settings for a store that is the only node. The instance then
 	 * renews its registration once a minute.
 	 */
-	public static NodeSetGuardSettings guardSettings(Member member, boolean refuses) {
+	public static NodeSetGuardSettings guardSettings(RegisteredLockManager member, boolean refuses) {
 		Duration pause = StoreCleanup.INTERVAL;
 		return new NodeSetGuardSettings(member.forAtLeast(pause.multipliedBy(3)), PeerNodeSet.TODAY, 1, pause,
 				(other) -> refuses, List::of);

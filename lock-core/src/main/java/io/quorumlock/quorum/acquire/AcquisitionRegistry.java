@@ -42,7 +42,7 @@ public final class AcquisitionRegistry implements Acquirer {
 
 	private final QuorumSettings settings;
 
-	private final NodeMessages messages;
+	private final NodeMessageDispatcher messages;
 
 	private final LongSupplier leaseNumbers;
 
@@ -58,8 +58,8 @@ public final class AcquisitionRegistry implements Acquirer {
 
 	private boolean closed;
 
-	public AcquisitionRegistry(VotingNodes nodes, LeaseGroups groups, QuorumSettings settings, NodeMessages messages,
-			LongSupplier leaseNumbers, Entropy entropy) {
+	public AcquisitionRegistry(VotingNodes nodes, LeaseGroups groups, QuorumSettings settings,
+			NodeMessageDispatcher messages, LongSupplier leaseNumbers, Entropy entropy) {
 		this.nodes = nodes;
 		this.groups = groups;
 		this.thread = nodes.thread();

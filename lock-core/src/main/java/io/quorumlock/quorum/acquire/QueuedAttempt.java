@@ -16,7 +16,7 @@ import io.quorumlock.quorum.session.Session;
  */
 final class QueuedAttempt extends Attempt {
 
-	private final NodeMessages messages;
+	private final NodeMessageDispatcher messages;
 
 	/** Whether a node has reported that further leases wait behind this attempt. */
 	private boolean othersWait;
@@ -37,7 +37,7 @@ final class QueuedAttempt extends Attempt {
 	/** How long the last voting round took whose token was too low. */
 	private long roundTripMicros;
 
-	QueuedAttempt(Acquisition acquisition, QuorumLease lease, LeaseGroup group, NodeMessages messages) {
+	QueuedAttempt(Acquisition acquisition, QuorumLease lease, LeaseGroup group, NodeMessageDispatcher messages) {
 		super(acquisition, lease, group);
 		this.messages = messages;
 		messages.expect(lease.number(), this);

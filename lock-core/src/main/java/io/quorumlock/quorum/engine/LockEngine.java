@@ -19,12 +19,12 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.AcquisitionRegistry;
-import io.quorumlock.quorum.acquire.NodeMessages;
+import io.quorumlock.quorum.acquire.NodeMessageDispatcher;
 import io.quorumlock.quorum.acquire.OwnerQuery;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.lease.CallerLease;
-import io.quorumlock.quorum.lease.ClosedManager;
+import io.quorumlock.quorum.lease.ClosedManagerFailure;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumLease;
@@ -116,7 +116,7 @@ public class LockEngine {
 				Math.max(settings.storeTimeout().toNanos(), settings.nodeTimeout().toNanos()));
 		this.nodes.introduce();
 		String replyChannel = entropy.id();
-		NodeMessages messages = new NodeMessages(this.nodes, replyChannel, settings.nodeTimeout());
+		NodeMessageDispatcher messages = new NodeMessageDispatcher(this.nodes, replyChannel, settings.nodeTimeout());
 		this.groups = new LeaseGroups((leaseTime) -> createGroup(leaseTime, replyChannel));
 		this.rollCall = new RollCall(this.nodes,
 				new RollCallSettings(settings.restartGuard(), settings.drift(), createRollCallRules()), this.groups,
@@ -462,7 +462,7 @@ public class LockEngine {
 	}
 
 	private static void refuse() {
-		throw ClosedManager.failure();
+		throw ClosedManagerFailure.failure();
 	}
 
 	/** Checks the keys on the caller's thread, so that the caller gets the exception. */

@@ -41,14 +41,14 @@ public final class LockMonitor {
 
 	private final VotingNodes nodes;
 
-	private final ForcedReleases forced;
+	private final ForcedReleaseHandler forced;
 
 	LockMonitor(LockEngine engine, LockListeners events, LockQueues queues, VotingNodes nodes, LeaseGroups groups) {
 		this.engine = engine;
 		this.events = events;
 		this.queues = queues;
 		this.nodes = nodes;
-		this.forced = new ForcedReleases(engine, this, events, groups);
+		this.forced = new ForcedReleaseHandler(engine, this, events, groups);
 	}
 
 	/**

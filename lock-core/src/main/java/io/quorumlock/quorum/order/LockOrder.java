@@ -37,7 +37,7 @@ public class LockOrder {
 
 	private final LockOrderPolicy policy;
 
-	private final CallerLocks callers;
+	private final CallerLockTracker callers;
 
 	private final LockOrderGraph names = new LockOrderGraph();
 
@@ -55,7 +55,7 @@ public class LockOrder {
 	 */
 	public LockOrder(LockOrderPolicy policy, Supplier<List<SharedLease>> kept) {
 		this.policy = policy;
-		this.callers = new CallerLocks(kept);
+		this.callers = new CallerLockTracker(kept);
 	}
 
 	/**
@@ -66,7 +66,7 @@ public class LockOrder {
 	 */
 	public List<LockName> check(LockName wanted, boolean waits) {
 		List<LockName> held = this.callers.held();
-		if (!held.isEmpty() && waits && this.policy != LockOrderPolicy.IGNORE && CallerLocks.counts(wanted)) {
+		if (!held.isEmpty() && waits && this.policy != LockOrderPolicy.IGNORE && CallerLockTracker.counts(wanted)) {
 			check(held, wanted);
 		}
 		return held;

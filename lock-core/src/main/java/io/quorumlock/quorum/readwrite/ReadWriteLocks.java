@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
-import io.quorumlock.internal.AccessConflicts;
+import io.quorumlock.internal.AccessConflictExceptions;
 import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.AcquisitionRegistry;
@@ -44,7 +44,7 @@ public final class ReadWriteLocks {
 
 	private final Entropy entropy;
 
-	private final LockKinds kinds = new LockKinds();
+	private final LockKindRegistry kinds = new LockKindRegistry();
 
 	/**
 	 * The groups of each lock, usually one. Readers with different lease times need
@@ -71,7 +71,7 @@ public final class ReadWriteLocks {
 	}
 
 	/** Returns which names are read-write locks. */
-	public LockKinds kinds() {
+	public LockKindRegistry kinds() {
 		return this.kinds;
 	}
 
@@ -83,7 +83,7 @@ public final class ReadWriteLocks {
 		if (request.access() == LockAccess.EXCLUSIVE && groupsOf(request.lock()).stream()
 			.flatMap(ReaderGroup::readers)
 			.anyMatch((reader) -> reader.expectedFrom() == Thread.currentThread())) {
-			throw AccessConflicts.nested(request, LockAccess.SHARED);
+			throw AccessConflictExceptions.nested(request, LockAccess.SHARED);
 		}
 	}
 

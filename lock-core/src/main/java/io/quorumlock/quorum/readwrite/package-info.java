@@ -23,7 +23,7 @@
  * <p>
  * A holder that has requested the same name as a plain lock excludes writers, and stops
  * new readers at their next poll. It does not wait for readers, which is why
- * {@code LockKinds} refuses to mix the two kinds.
+ * {@code LockKindRegistry} refuses to mix the two kinds.
  */
 @NullMarked
 package io.quorumlock.quorum.readwrite;

@@ -115,7 +115,7 @@ final class MembershipState {
 
 	/** Returns what this instance reports once it is ready. */
 	Report report() {
-		return (this.outlook == Outlook.CALLING && this.goodUntil != null) ? new Report(this.view, this.enteredAt)
+		return (this.outlook == Outlook.REPORTING && this.goodUntil != null) ? new Report(this.view, this.enteredAt)
 				: Report.NONE;
 	}
 
@@ -177,7 +177,7 @@ final class MembershipState {
 		}
 		Duration age = this.settings.atLeast(Duration.ofMillis(answer.calledForMillis()));
 		return this.rules.wasGoodAtBeginning(this.goodUntil.remainingNanos(this.ticker), age.toNanos())
-				? Outlook.CALLING : Outlook.NO_VIEW;
+				? Outlook.REPORTING : Outlook.NO_VIEW;
 	}
 
 	/** Where this instance stood after the latest answer. */
@@ -199,7 +199,7 @@ final class MembershipState {
 		NO_VIEW,
 
 		/** The node is quarantined, and this instance reports its view. */
-		CALLING;
+		REPORTING;
 
 		boolean isQuarantined() {
 			return this != KNOWN && this != NEWCOMER;

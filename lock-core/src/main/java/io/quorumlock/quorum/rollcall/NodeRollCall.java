@@ -93,11 +93,11 @@ final class NodeRollCall {
 
 	String describe(boolean isQuarantined) {
 		// A health check may have seen a change of which no heartbeat has told yet
-		return (isCalled() && this.membership.outlook().isQuarantined() == isQuarantined) ? this.log.describe() : "";
+		return (takesPart() && this.membership.outlook().isQuarantined() == isQuarantined) ? this.log.describe() : "";
 	}
 
 	/** Returns whether the node has a roll call. Any thread may call this method. */
-	boolean isCalled() {
+	boolean takesPart() {
 		return !this.settings.guard().isZero() && this.link.usesRollCall();
 	}
 
@@ -107,7 +107,7 @@ final class NodeRollCall {
 	}
 
 	void start() {
-		if (isCalled() && this.membership.lastSent() == 0) {
+		if (takesPart() && this.membership.lastSent() == 0) {
 			sendHeartbeatWithin(0);
 		}
 	}
@@ -118,7 +118,7 @@ final class NodeRollCall {
 	 */
 	boolean sendHeartbeat() {
 		cancelTimer();
-		if (this.isOver || !isCalled()) {
+		if (this.isOver || !takesPart()) {
 			return false;
 		}
 		answerNews();
@@ -137,7 +137,7 @@ final class NodeRollCall {
 	 * @param done runs at least once, when the node has answered or timed out
 	 */
 	void leave(boolean keepsLocks, Runnable done) {
-		boolean hasTakenPart = this.membership.lastSent() > 0 && isCalled() && !this.isOver;
+		boolean hasTakenPart = this.membership.lastSent() > 0 && takesPart() && !this.isOver;
 		this.isOver = true;
 		this.awaitsView = false;
 		cancelTimer();
@@ -231,13 +231,13 @@ final class NodeRollCall {
 			this.thread.schedule(this.settings.shortNanos(100), this::pollHoldings);
 		}
 		long earlyNanos = this.settings.shortNanos(1) - TimeUnit.MILLISECONDS.toNanos(answer.calledForMillis());
-		if (outlook == Outlook.CALLING && earlyNanos > 0) {
+		if (outlook == Outlook.REPORTING && earlyNanos > 0) {
 			sendHeartbeatWithin(earlyNanos + this.settings.shortNanos(100));
 		}
-		else if ((outlook == Outlook.CALLING || outlook == Outlook.NO_VIEW)
+		else if ((outlook == Outlook.REPORTING || outlook == Outlook.NO_VIEW)
 				&& -earlyNanos < this.settings.viewTime().toNanos()) {
 			// The first moments matter most. Without a view, other instances may report
-			boolean isUrgent = outlook == Outlook.CALLING && -earlyNanos < this.settings.shortNanos(1);
+			boolean isUrgent = outlook == Outlook.REPORTING && -earlyNanos < this.settings.shortNanos(1);
 			sendHeartbeatWithin(this.settings.shortNanos(isUrgent ? 10 : 2));
 		}
 	}

@@ -76,8 +76,8 @@ public final class RollCall implements RestartGuard.Heartbeats {
 	}
 
 	/** Returns whether a new session on a node is subject to the roll call. */
-	public boolean isCalled(int node) {
-		return this.calls.get(node).isCalled();
+	public boolean takesPart(int node) {
+		return this.calls.get(node).takesPart();
 	}
 
 	/** Returns how many incarnations of a node this instance has heard of. */
@@ -135,7 +135,7 @@ public final class RollCall implements RestartGuard.Heartbeats {
 	}
 
 	private static boolean trusts(NodeRollCall call) {
-		return !call.isCalled() || call.membership().isKnown();
+		return !call.takesPart() || call.membership().isKnown();
 	}
 
 	private boolean isQuorum(Predicate<NodeRollCall> condition) {

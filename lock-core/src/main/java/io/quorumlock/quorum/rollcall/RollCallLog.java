@@ -38,7 +38,7 @@ final class RollCallLog {
 	 * The latest status of a quarantine in which this instance reports its membership
 	 * view.
 	 */
-	private Answer.@Nullable VotingStatus called;
+	private Answer.@Nullable VotingStatus reportingStatus;
 
 	private int members;
 
@@ -63,7 +63,7 @@ final class RollCallLog {
 					+ "second instance or shorten the lease time";
 			case NO_VIEW -> "this instance cannot answer the roll call, because it does not know how many instances "
 					+ "have been running lately. The other instances may still end the quarantine";
-			case CALLING ->
+			case REPORTING ->
 				(awaited <= 0) ? "all instances have reported back, so the roll call ends this as soon as that is safe"
 						: "the roll call is waiting for " + awaited + " of " + this.membership.view().members()
 								+ " instances. Those that are missing may be reconnecting, paused, cut off or killed, "
@@ -112,7 +112,7 @@ final class RollCallLog {
 
 	/** Logs that a quarantine in which this instance has reported has ended early. */
 	private void logEarlyEnd(Answer.VotingStatus status) {
-		Answer.VotingStatus before = this.called;
+		Answer.VotingStatus before = this.reportingStatus;
 		if (before != null && status.voting() && status.incarnation() == before.incarnation()
 				&& (status.nodeMicros() - before.nodeMicros()) / 1000 < before.remainingMillis() - 1) {
 			logger.atInfo()
@@ -122,7 +122,7 @@ final class RollCallLog {
 						String.format(Locale.ROOT, "%.1f", (status.nodeMicros() - status.incarnation()) / 1e6),
 						this.members);
 		}
-		this.called = (!status.voting() && this.membership.outlook() == Outlook.CALLING) ? status : null;
+		this.reportingStatus = (!status.voting() && this.membership.outlook() == Outlook.REPORTING) ? status : null;
 		this.members = this.membership.view().members();
 	}
 

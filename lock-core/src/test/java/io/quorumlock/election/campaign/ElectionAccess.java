@@ -10,7 +10,7 @@ import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.LeaderGateAccess;
 import io.quorumlock.election.term.LeadershipListener;
-import io.quorumlock.election.term.RoleEvents;
+import io.quorumlock.election.term.RoleEventDispatcher;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.engine.LockEngine;
@@ -42,7 +42,7 @@ public final class ElectionAccess {
 	static LeaderElection election(LockEngine engine, Function<String, RoleSettings> settings,
 			LeadershipListener listener, Function<String, ? extends Executor> mailboxes, LeaderGate.Factory gates) {
 		return new QuorumLeaderElection(engine, settings,
-				(role) -> new RoleEvents(role, engine.ticker(), listener, mailboxes.apply(role)), gates);
+				(role) -> new RoleEventDispatcher(role, engine.ticker(), listener, mailboxes.apply(role)), gates);
 	}
 
 	/**

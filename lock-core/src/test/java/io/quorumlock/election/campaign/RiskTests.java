@@ -5,7 +5,7 @@ import java.time.Duration;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.election.LeadershipAtRisk;
 import io.quorumlock.election.LeadershipState;
-import io.quorumlock.quorum.lease.RenewalRisk;
+import io.quorumlock.quorum.lease.RenewalFailureTracker;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.RecordedLog;
@@ -54,7 +54,7 @@ class RiskTests {
 		this.leader.client.manager().engine().acquire(LeaseRequest.of("report"), Duration.ZERO, (result) -> {
 		});
 		pass(10);
-		try (RecordedLog log = new RecordedLog(RenewalRisk.class.getName())) {
+		try (RecordedLog log = new RecordedLog(RenewalFailureTracker.class.getName())) {
 			this.leader.client.connections().forEach((connection) -> connection.refuse());
 			pass(15_000);
 			assertThat(log.lines()).singleElement().asString().contains("at risk", "held: 1", "'report'");

@@ -95,7 +95,8 @@ class BlockedRegistryTests {
 	}
 
 	private NodeSetGuard guard(String id) {
-		return new NodeSetGuard(NodeSetGuardSettings.of(new Member("shop", id + "/0f", LIFETIME), "1", 1, true),
+		return new NodeSetGuard(
+				NodeSetGuardSettings.of(new RegisteredLockManager("shop", id + "/0f", LIFETIME), "1", 1, true),
 				this.timers);
 	}
 

@@ -26,7 +26,7 @@ class InstanceQueryTests {
 	private final FakeNodeSetRegistry c = new FakeNodeSetRegistry("c3");
 
 	private final NodeSetGuard guard = new NodeSetGuard(
-			NodeSetGuardSettings.of(new Member("shop", "self/0f", Duration.ofMinutes(1)), "1", 2, true),
+			NodeSetGuardSettings.of(new RegisteredLockManager("shop", "self/0f", Duration.ofMinutes(1)), "1", 2, true),
 			new ManualTimers());
 
 	@BeforeEach

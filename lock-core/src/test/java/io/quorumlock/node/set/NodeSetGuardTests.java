@@ -42,7 +42,7 @@ class NodeSetGuardTests {
 	}
 
 	private static NodeSetGuardSettings settings(String id, int quorum, Duration lifetime, boolean refuses) {
-		return NodeSetGuardSettings.of(new Member("shop", id + "/0f", lifetime), "1", quorum, refuses);
+		return NodeSetGuardSettings.of(new RegisteredLockManager("shop", id + "/0f", lifetime), "1", quorum, refuses);
 	}
 
 	private void oldIsThere() {

@@ -27,7 +27,7 @@ class RegistryRulesTests {
 			""")
 	void entryCountsDependingOnItsReaderAndItsWriter(String reader, String writer, boolean visits, boolean forResident,
 			boolean forVisitor, boolean amongVisitors) {
-		Member self = member(reader);
+		RegisteredLockManager self = member(reader);
 		String id = (writer.equals("itself") ? self : member(writer)).id();
 		PeerNodeSet nodes = PeerNodeSet.read(id, "1 1 ab@one");
 		Map<String, PeerNodeSet> entries = Map.of(id, visits ? nodes.foundElsewhere() : nodes);
@@ -41,11 +41,11 @@ class RegistryRulesTests {
 		assertThat(RegistryRules.registersAsVisitor(PeerNodeSet.read("ann/0a", nodes), "ab")).isEqualTo(registers);
 	}
 
-	private static Member member(String kind) {
+	private static RegisteredLockManager member(String kind) {
 		return switch (kind) {
-			case "remote" -> new Member("shop", "bob/0b", Duration.ZERO);
-			case "by hand" -> Member.madeByHand("shop", "ann", Duration.ZERO);
-			default -> Member.ofApplication("shop", "ann", Duration.ZERO);
+			case "remote" -> new RegisteredLockManager("shop", "bob/0b", Duration.ZERO);
+			case "by hand" -> RegisteredLockManager.madeByHand("shop", "ann", Duration.ZERO);
+			default -> RegisteredLockManager.ofApplication("shop", "ann", Duration.ZERO);
 		};
 	}
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.testing.ManualTimers;
 import org.jspecify.annotations.Nullable;
@@ -191,17 +191,17 @@ class StoreCleanupTests {
 		}
 
 		@Override
-		public RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) {
+		public RegisteredPeers meet(RegisteredLockManager self, String identity, @Nullable PeerNodeSet own) {
 			return new RegisteredPeers(identity, List.of());
 		}
 
 		@Override
-		public Optional<Map<String, Duration>> members(Member self) {
+		public Optional<Map<String, Duration>> members(RegisteredLockManager self) {
 			return Optional.empty();
 		}
 
 		@Override
-		public void withdraw(Member self) {
+		public void withdraw(RegisteredLockManager self) {
 		}
 
 		@Override

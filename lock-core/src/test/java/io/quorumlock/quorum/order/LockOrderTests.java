@@ -204,7 +204,7 @@ class LockOrderTests {
 	void releasedLeasesDoNotDisplaceAHeldLease() throws Exception {
 		run("a b");
 		this.locks.acquire(request("b"));
-		for (int i = 0; i < 2 * CallerLocks.MAX_AWAITED; i++) {
+		for (int i = 0; i < 2 * CallerLockTracker.MAX_AWAITED; i++) {
 			run("c/" + i);
 		}
 		run("a");

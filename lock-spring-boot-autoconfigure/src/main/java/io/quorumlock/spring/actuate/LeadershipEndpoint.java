@@ -88,7 +88,7 @@ public class LeadershipEndpoint {
 
 	private CommandOutcome command(String role, LeadershipCommand command) {
 		try {
-			CommandResult result = Answers.await(this.election.leadership(role).command(command));
+			CommandResult result = EndpointWait.await(this.election.leadership(role).command(command));
 			return (result != null) ? CommandOutcome.of(result) : noAnswer();
 		}
 		catch (InterruptedException ex) {

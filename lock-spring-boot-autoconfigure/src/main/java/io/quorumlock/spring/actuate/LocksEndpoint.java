@@ -94,7 +94,7 @@ public class LocksEndpoint {
 		catch (IllegalArgumentException ex) {
 			throw new InvalidEndpointRequestException(String.valueOf(ex.getMessage()), "no such lock");
 		}
-		return Answers
+		return EndpointWait
 			.await(this.engine.monitor().queryOwner(lock).thenApply((nodes) -> LockOwnerDescriptor.of(lock, nodes)));
 	}
 
@@ -125,12 +125,12 @@ public class LocksEndpoint {
 	}
 
 	private ForcedRelease forceRelease(LockName lock, FencingToken token) throws InterruptedException {
-		Boolean done = Answers.await(this.engine.monitor().forceRelease(lock, token));
+		Boolean done = EndpointWait.await(this.engine.monitor().forceRelease(lock, token));
 		if (Boolean.TRUE.equals(done)) {
 			return new ForcedRelease(ForcedRelease.DONE, "Taken away from its holder");
 		}
-		Optional<String> asked = (done != null) ? Answers.await(this.engine.monitor().requestForcedRelease(lock, token))
-				: null;
+		Optional<String> asked = (done != null)
+				? EndpointWait.await(this.engine.monitor().requestForcedRelease(lock, token)) : null;
 		if (asked == null) {
 			return new ForcedRelease(ForcedRelease.NO_ANSWER,
 					"No answer yet: the lock may still be released, so check it again");

@@ -43,7 +43,8 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 		ForeignField.REDIS_CACHE_ASYNCHRONOUS.registerHint(hints, classLoader);
 		// These types are referred to by name, because the application may have no JDBC.
 		hints.proxies()
-			.registerJdkProxy(TypeReference.of("io.quorumlock.spring.transaction.LazyConnections$WatchedConnection"))
+			.registerJdkProxy(
+					TypeReference.of("io.quorumlock.spring.transaction.LazyConnectionFencing$WatchedConnection"))
 			.registerJdkProxy(TypeReference.of("io.quorumlock.spring.transaction.WatchedDataSource"),
 					TypeReference.of(SpringProxy.class), TypeReference.of(Advised.class),
 					TypeReference.of(DecoratingProxy.class));

@@ -25,18 +25,18 @@ import io.quorumlock.spring.leader.LeaderWorkSourceResolver;
 import io.quorumlock.spring.leader.ListenerGate;
 import io.quorumlock.spring.leader.RunOnGrantListener;
 import io.quorumlock.spring.leader.SkipListener;
-import io.quorumlock.spring.lock.advice.BlockReports;
+import io.quorumlock.spring.lock.advice.AsyncCacheWriteWarning;
 import io.quorumlock.spring.lock.advice.CachedValueInterceptor;
-import io.quorumlock.spring.lock.advice.LateCacheWrites;
 import io.quorumlock.spring.lock.advice.LockDefinitionReader;
 import io.quorumlock.spring.lock.advice.LockInspection;
 import io.quorumlock.spring.lock.advice.LockInspection.Manager;
+import io.quorumlock.spring.lock.advice.LockLeaseSourceResolver;
 import io.quorumlock.spring.lock.advice.LockMode;
-import io.quorumlock.spring.lock.advice.LockSourceResolver;
+import io.quorumlock.spring.lock.advice.WouldHaveBlockedReporter;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.AnnotationReader;
-import io.quorumlock.spring.method.EarlyBeans;
-import io.quorumlock.spring.method.ProxyReach;
+import io.quorumlock.spring.method.EarlyBeanDetector;
+import io.quorumlock.spring.method.ProxyInterceptionCheck;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
@@ -86,10 +86,10 @@ class AnnotatedMethodConfiguration {
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static LeasedMethodAdvisor distributedLockAdvisor(ObjectProvider<LockManager> locks,
 			ObjectProvider<AmbientTransaction> transaction, ObjectProvider<CallObservations> observations,
-			ObjectProvider<LockSettings> settings, ObjectProvider<BlockReports> reports,
+			ObjectProvider<LockSettings> settings, ObjectProvider<WouldHaveBlockedReporter> reports,
 			ObjectProvider<JobCoordinator> coordinator, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
-		LockSourceResolver sources = new LockSourceResolver(locks::getObject,
+		LockLeaseSourceResolver sources = new LockLeaseSourceResolver(locks::getObject,
 				isObserving(environment) ? reports::getObject : null, coordinator::getObject,
 				takesFormerArrayKeys(environment));
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
@@ -104,7 +104,8 @@ class AnnotatedMethodConfiguration {
 	@ConditionalOnBean(name = CacheManagementConfigUtils.CACHE_ADVISOR_BEAN_NAME, search = SearchStrategy.CURRENT)
 	@ConditionalOnSetting(value = "lock.mode", having = "enforce", missing = true)
 	static Advisor lockLateCacheWritesAdvisor(Environment environment, BeanFactory beanFactory) {
-		return LateCacheWrites.advisor(beanFactory, Math.min(order(environment), Ordered.LOWEST_PRECEDENCE - 1) + 1);
+		return AsyncCacheWriteWarning.advisor(beanFactory,
+				Math.min(order(environment), Ordered.LOWEST_PRECEDENCE - 1) + 1);
 	}
 
 	// This advice runs just before the lock's advice, so that followers do not compete
@@ -148,8 +149,8 @@ class AnnotatedMethodConfiguration {
 
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
-	static EarlyBeans lockEarlyBeans() {
-		return new EarlyBeans();
+	static EarlyBeanDetector lockEarlyBeans() {
+		return new EarlyBeanDetector();
 	}
 
 	// Comes before the scanner, because its first check does
@@ -161,11 +162,11 @@ class AnnotatedMethodConfiguration {
 
 	@Bean
 	AnnotatedMethodScanner lockAnnotatedMethodScanner(ObjectProvider<LockSettings> settings,
-			JobCoordinator lockScheduledRuns, EarlyBeans lockEarlyBeans, Environment environment,
+			JobCoordinator lockScheduledRuns, EarlyBeanDetector lockEarlyBeans, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
 		LeaderInspection leaders = new LeaderInspection(leaderReader(environment, beanFactory),
-				new ProxyReach(ProxyMode.of(beanFactory)), () -> BeanNames.has(beanFactory, LeaderElection.class),
-				lockScheduledRuns);
+				new ProxyInterceptionCheck(ProxyMode.of(beanFactory)),
+				() -> BeanNames.has(beanFactory, LeaderElection.class), lockScheduledRuns);
 		return new AnnotatedMethodScanner(beanFactory,
 				List.of(lockInspection(settings, environment, beanFactory, lockScheduledRuns), leaders),
 				lockEarlyBeans);
@@ -174,8 +175,8 @@ class AnnotatedMethodConfiguration {
 	private static LockInspection lockInspection(ObjectProvider<LockSettings> settings, Environment environment,
 			ConfigurableListableBeanFactory beanFactory, JobCoordinator coordinator) {
 		ObjectProvider<QuorumLockManager> manager = beanFactory.getBeanProvider(QuorumLockManager.class);
-		return new LockInspection(reader(settings, environment, beanFactory), new ProxyReach(ProxyMode.of(beanFactory)),
-				new Manager() {
+		return new LockInspection(reader(settings, environment, beanFactory),
+				new ProxyInterceptionCheck(ProxyMode.of(beanFactory)), new Manager() {
 
 					@Override
 					public boolean exists() {

@@ -6,7 +6,7 @@ import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.AnnotatedBeans;
 import io.quorumlock.spring.method.AnnotationLookup;
-import io.quorumlock.spring.method.EarlyBeans;
+import io.quorumlock.spring.method.EarlyBeanDetector;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
@@ -126,7 +126,7 @@ final class ContextHierarchyCheck {
 	private static boolean inheritsAdvice(ConfigurableListableBeanFactory beans, String name, LeasedMethod method) {
 		Object bean = beans.getSingleton(name);
 		if (bean != null && !(bean instanceof FactoryBean<?>)) {
-			return EarlyBeans.isAdvised(bean, method.annotationType());
+			return EarlyBeanDetector.isAdvised(bean, method.annotationType());
 		}
 		Object creator = beans.getSingleton(AopConfigUtils.AUTO_PROXY_CREATOR_BEAN_NAME);
 		return beans.containsBean(StartupChecks.NAME) && creator != null

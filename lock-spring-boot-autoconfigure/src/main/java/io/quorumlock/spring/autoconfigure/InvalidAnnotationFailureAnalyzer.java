@@ -1,6 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
-import io.quorumlock.spring.autoconfigure.store.MissingStore;
+import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ class InvalidAnnotationFailureAnalyzer extends AbstractFailureAnalyzer<InvalidAn
 		if (cause.getMistakes()
 			.stream()
 			.anyMatch((mistake) -> mistake.remedy().startsWith(InvalidAnnotation.ADD_STORE))) {
-			action.append("%n%n%s.".formatted(MissingStore.advice(this.beans, this.environment)));
+			action.append("%n%n%s.".formatted(NoStorePolicy.advice(this.beans, this.environment)));
 		}
 		return new FailureAnalysis(description.toString(), action.toString(), cause);
 	}

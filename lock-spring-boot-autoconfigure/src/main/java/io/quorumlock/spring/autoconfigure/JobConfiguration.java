@@ -12,7 +12,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.lock.advice.LockTimes;
 import io.quorumlock.spring.schedule.item.CoordinatedJobs;
-import io.quorumlock.spring.schedule.item.ItemJobs;
+import io.quorumlock.spring.schedule.item.ItemJobDetector;
 import io.quorumlock.spring.schedule.item.ItemQueue;
 import io.quorumlock.spring.schedule.item.ItemShutdown;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
@@ -56,7 +56,7 @@ class JobConfiguration {
 
 	private final JobCoordinator coordinator;
 
-	private final ItemJobs items;
+	private final ItemJobDetector items;
 
 	/**
 	 * Creates the plain objects that the beans share. A parameter that is named like its
@@ -77,7 +77,7 @@ class JobConfiguration {
 				(role) -> roles.get().leadership(role)), beans, decorator);
 		JobDefinitionReader reader = schedules(beans);
 		this.coordinator = new JobCoordinator(registry, reader, decorator, beans, this.store, this.time, application);
-		this.items = new ItemJobs(registry, reader, decorator, beans, this.store, (job) -> new ItemQueue(job,
+		this.items = new ItemJobDetector(registry, reader, decorator, beans, this.store, (job) -> new ItemQueue(job,
 				this.store, this.time, application, () -> beans.getBean(LockManager.class), this.requests));
 	}
 

@@ -13,13 +13,13 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties.Audit;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.store.MissingStore;
+import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import io.quorumlock.spring.autoconfigure.store.OnStoreNeeded;
-import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.event.LockAuditor;
 import io.quorumlock.spring.event.LockEventPublisher;
-import io.quorumlock.spring.time.LockCallbacks;
+import io.quorumlock.spring.time.CallbackThreads;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 
@@ -74,7 +74,7 @@ class LockManagerConfiguration {
 			LockSettings lockSettings, ObjectProvider<TimeSource> time) {
 		// Register the dependencies, so that the nodes are closed before whatever the
 		// stores use, such as a DataSource.
-		for (String store : beans.getBeanNamesForType(Store.class, false, false)) {
+		for (String store : beans.getBeanNamesForType(StoreConnector.class, false, false)) {
 			beans.registerDependentBean(store, NODES);
 		}
 		return ConnectedNodes.connect(beans, environment, properties, lockSettings,
@@ -84,9 +84,9 @@ class LockManagerConfiguration {
 	@Bean
 	@ConditionalOnSingleCandidate(LeaseNodes.class)
 	@Conditional(OnStoreNeeded.class)
-	LockCallbacks lockCallbacks(Environment environment) {
-		return BootVersion.hasVirtualThreads(environment) ? LockCallbacks.onVirtualThreads()
-				: LockCallbacks.onPlatformThreads();
+	CallbackThreads lockCallbacks(Environment environment) {
+		return BootVersion.hasVirtualThreads(environment) ? CallbackThreads.onVirtualThreads()
+				: CallbackThreads.onPlatformThreads();
 	}
 
 	/**
@@ -98,7 +98,7 @@ class LockManagerConfiguration {
 	@Fallback
 	@ConditionalOnSingleCandidate(LeaseNodes.class)
 	@Conditional(OnStoreNeeded.class)
-	QuorumLockManager quorumLockManager(ObjectProvider<LeaseNodes> store, LockCallbacks lockCallbacks,
+	QuorumLockManager quorumLockManager(ObjectProvider<LeaseNodes> store, CallbackThreads lockCallbacks,
 			LockSettings lockSettings, LockProperties properties, ObjectProvider<LockListener> listeners,
 			ConfigurableListableBeanFactory beans, TimeSource time) {
 		for (String name : beans.getBeanNamesForType(LockManager.class, false, false)) {
@@ -140,12 +140,12 @@ class LockManagerConfiguration {
 			super(ConfigurationPhase.REGISTER_BEAN);
 		}
 
-		@ConditionalOnBean(value = Store.class, search = SearchStrategy.CURRENT)
+		@ConditionalOnBean(value = StoreConnector.class, search = SearchStrategy.CURRENT)
 		static class HasStore {
 
 		}
 
-		@ConditionalOnResource(resources = "classpath:" + MissingStore.LIGHT_STARTER)
+		@ConditionalOnResource(resources = "classpath:" + NoStorePolicy.LIGHT_STARTER)
 		@Conditional(OnStoreNeeded.class)
 		static class HasLightStarter {
 

@@ -5,7 +5,7 @@ import java.util.List;
 import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.store.MissingStore;
+import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +46,7 @@ class NoStoreFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDefinitio
 		}
 		return new FailureAnalysis(
 				"There is no " + type.getSimpleName() + ", because the application has no store for locks.",
-				MissingStore.advice(this.beans, this.environment) + ".", cause);
+				NoStorePolicy.advice(this.beans, this.environment) + ".", cause);
 	}
 
 	private boolean has(Class<?> type) {

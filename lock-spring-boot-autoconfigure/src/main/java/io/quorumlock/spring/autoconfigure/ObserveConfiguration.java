@@ -5,7 +5,7 @@ import java.util.Locale;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
-import io.quorumlock.spring.lock.advice.BlockReports;
+import io.quorumlock.spring.lock.advice.WouldHaveBlockedReporter;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -29,8 +29,8 @@ class ObserveConfiguration {
 	// Not lazy, because this bean logs at startup that locks are not enforced.
 	@Bean
 	@Lazy(false)
-	BlockReports lockBlockReports(ApplicationEventPublisher publisher, TimeSource time) {
-		return new BlockReports(publisher::publishEvent, time);
+	WouldHaveBlockedReporter lockBlockReports(ApplicationEventPublisher publisher, TimeSource time) {
+		return new WouldHaveBlockedReporter(publisher::publishEvent, time);
 	}
 
 	@Configuration(proxyBeanMethods = false)

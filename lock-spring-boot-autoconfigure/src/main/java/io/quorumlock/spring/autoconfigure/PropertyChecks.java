@@ -31,12 +31,12 @@ class PropertyChecks implements EnvironmentAware, BeanFactoryPostProcessor, Conf
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
 		LegacyProperties.apply(environment());
-		UnknownProperties.check(environment(), beans.getBeanClassLoader());
+		UnknownPropertyCheck.check(environment(), beans.getBeanClassLoader());
 	}
 
 	@Override
 	public BindHandler apply(BindHandler handler) {
-		return new EmptyValues(new DurationUnitCheck(handler, environment()));
+		return new EmptyValueBindHandler(new DurationUnitCheck(handler, environment()));
 	}
 
 	private ConfigurableEnvironment environment() {

@@ -13,7 +13,7 @@ import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.reads.jpa.PersistenceContexts;
 import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionListeners;
-import io.quorumlock.spring.transaction.TransactionalActions;
+import io.quorumlock.spring.transaction.TransactionalActionContext;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -32,7 +32,7 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 
 	private final boolean refreshesEntities;
 
-	private final Supplier<TransactionalActions> actions = SingletonSupplier.of(this::createActions);
+	private final Supplier<TransactionalActionContext> actions = SingletonSupplier.of(this::createActions);
 
 	TransactionRegistrar(ConfigurableListableBeanFactory beans, boolean refreshesEntities) {
 		this.beans = beans;
@@ -47,8 +47,8 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 		return bean;
 	}
 
-	private TransactionalActions createActions() {
-		return new TransactionalActions(this.beans.getBean("lockTransaction", SpringTransaction.class),
+	private TransactionalActionContext createActions() {
+		return new TransactionalActionContext(this.beans.getBean("lockTransaction", SpringTransaction.class),
 				this.beans.getBean(LockProperties.class).transaction(), listeners().reads());
 	}
 

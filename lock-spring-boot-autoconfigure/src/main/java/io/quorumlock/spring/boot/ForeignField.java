@@ -223,7 +223,8 @@ public enum ForeignField {
 		String loss = loss();
 		for (Class<?> each = type; loss != null && each != null; each = each.getSuperclass()) {
 			if (this.owners.contains(each.getName())) {
-				LibraryChange.warn(loss, "the field '" + this.fieldName + "' of " + each.getName() + " cannot be read");
+				IncompatibleLibraryWarning.warn(loss,
+						"the field '" + this.fieldName + "' of " + each.getName() + " cannot be read");
 			}
 		}
 	}

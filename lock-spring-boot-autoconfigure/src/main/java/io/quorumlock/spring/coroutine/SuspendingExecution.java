@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
-import io.quorumlock.internal.Reentry;
+import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.QuorumLockManager;
 import kotlin.ResultKt;
@@ -94,7 +94,7 @@ public final class SuspendingExecution extends ContinuationImpl {
 		JobKt.ensureActive(getContext());
 		CarriedLeases own = LeaseElement.leasesOf(getContext());
 		CarriedLeases outer = REACTOR_PRESENT ? ReactorLeases.read(own, getContext()) : own;
-		Reentry reentry = Reentry.ofKeys(outer.outermostFirst(), this.locks, this.request, List.of());
+		ReentrantJoin reentry = ReentrantJoin.ofKeys(outer.outermostFirst(), this.locks, this.request, List.of());
 		if (reentry.isComplete()) {
 			return run(outer, reentry.lease());
 		}
@@ -111,7 +111,7 @@ public final class SuspendingExecution extends ContinuationImpl {
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private @Nullable Object afterWait(CarriedLeases outer, Reentry reentry, CompletableFuture<Lease> acquired,
+	private @Nullable Object afterWait(CarriedLeases outer, ReentrantJoin reentry, CompletableFuture<Lease> acquired,
 			@Nullable Object outcome) {
 		if (outcome instanceof Lease lease) {
 			return run(outer, reentry.with((this.locks instanceof QuorumLockManager manager) ? manager.share(lease)

@@ -10,7 +10,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.ConnectionName;
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -52,7 +52,8 @@ public final class LockConnections extends AbstractDataSource {
 	/** The remarks that were last logged, or {@code null} before the first report. */
 	private final AtomicReference<@Nullable String> reported = new AtomicReference<>();
 
-	private LockConnections(DataSource dataSource, String prefix, Member self, Duration timeout, boolean areKept) {
+	private LockConnections(DataSource dataSource, String prefix, RegisteredLockManager self, Duration timeout,
+			boolean areKept) {
 		DataSourceOrigin origin = DataSourceOrigin.of(dataSource);
 		LegacyConnectionSettings legacy = LegacyConnectionSettings.of(dataSource);
 		LegacyConnectionSettings named = (legacy != null) ? legacy : LegacyConnectionSettings.of(origin.dataSource());
@@ -72,7 +73,8 @@ public final class LockConnections extends AbstractDataSource {
 	 * @param prefix the prefix of the tables
 	 * @param timeout how long to wait for the {@code DataSource}
 	 */
-	public static LockConnections toKeep(DataSource dataSource, String prefix, Member self, Duration timeout) {
+	public static LockConnections toKeep(DataSource dataSource, String prefix, RegisteredLockManager self,
+			Duration timeout) {
 		return new LockConnections(dataSource, prefix, self, timeout, true);
 	}
 
@@ -81,7 +83,8 @@ public final class LockConnections extends AbstractDataSource {
 	 * @param prefix the prefix of the tables
 	 * @param timeout how long to wait for the {@code DataSource}
 	 */
-	public static LockConnections forInspection(DataSource dataSource, String prefix, Member self, Duration timeout) {
+	public static LockConnections forInspection(DataSource dataSource, String prefix, RegisteredLockManager self,
+			Duration timeout) {
 		return new LockConnections(dataSource, prefix, self, timeout, false);
 	}
 

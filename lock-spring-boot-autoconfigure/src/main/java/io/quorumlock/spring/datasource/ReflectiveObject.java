@@ -8,7 +8,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.ForeignField;
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -103,7 +103,7 @@ final class ReflectiveObject {
 	/** Warns of a loss if a call has failed because its method is missing. */
 	static void warnIfMissing(Exception failure, String loss) {
 		if (failure.getCause() instanceof NoSuchMethodException missing) {
-			LibraryChange.warn(loss, String.valueOf(missing.getMessage()));
+			IncompatibleLibraryWarning.warn(loss, String.valueOf(missing.getMessage()));
 		}
 	}
 

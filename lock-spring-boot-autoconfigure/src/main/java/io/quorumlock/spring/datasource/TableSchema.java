@@ -9,7 +9,7 @@ import io.quorumlock.jdbc.store.AmbiguousTablesException;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.Schema;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,13 +57,13 @@ final class TableSchema {
 
 	private final String prefix;
 
-	private final Member self;
+	private final RegisteredLockManager self;
 
 	private final ReferenceConnections references;
 
 	private final AtomicReference<@Nullable Choice> choice = new AtomicReference<>();
 
-	TableSchema(@Nullable LegacyConnectionSettings legacy, String prefix, Member self,
+	TableSchema(@Nullable LegacyConnectionSettings legacy, String prefix, RegisteredLockManager self,
 			ReferenceConnections references) {
 		this.legacy = legacy;
 		this.prefix = prefix;

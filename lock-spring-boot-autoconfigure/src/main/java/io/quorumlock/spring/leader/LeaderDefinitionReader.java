@@ -17,7 +17,7 @@ import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.Fallback;
-import io.quorumlock.spring.method.call.LossReaction;
+import io.quorumlock.spring.method.call.OnLeaseLostReader;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.method.call.SkippedResult;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
@@ -81,8 +81,8 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 		if (listener == ListenerKind.NONE) {
 			return new LeaderDefinition.Refusal(method, listener, annotation.onFollower(), false);
 		}
-		boolean chosen = listener != ListenerKind.MANAGED
-				&& (annotation.onFollower() == OnFollower.THROW || WrittenAttribute.hasOnFollower(type, method));
+		boolean chosen = listener != ListenerKind.MANAGED && (annotation.onFollower() == OnFollower.THROW
+				|| ExplicitOnFollowerDetector.hasOnFollower(type, method));
 		return new LeaderDefinition.Refusal(method, listener, chosen ? annotation.onFollower() : OnFollower.THROW,
 				chosen);
 	}
@@ -102,8 +102,8 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 
 	@SuppressWarnings("deprecation")
 	private static OnLeaseLost onLeaseLost(LeaderOnly annotation, Method method, BiConsumer<String, String> here) {
-		OnLeaseLost onLeaseLost = LossReaction.of(annotation, annotation.onLeaseLost(), "onLoss", annotation.onLoss(),
-				here);
+		OnLeaseLost onLeaseLost = OnLeaseLostReader.of(annotation, annotation.onLeaseLost(), "onLoss",
+				annotation.onLoss(), here);
 		ReturnStyle.of(method).checkOnLeaseLost(onLeaseLost, here);
 		return onLeaseLost;
 	}

@@ -10,11 +10,11 @@ import java.util.function.Consumer;
 
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnFollower;
-import io.quorumlock.spring.method.BeanMethods;
+import io.quorumlock.spring.method.BeanFactoryMethodCheck;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
-import io.quorumlock.spring.method.ProxyReach;
+import io.quorumlock.spring.method.ProxyInterceptionCheck;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.timing.JobLock;
@@ -32,7 +32,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 
 	private final Set<String> roles = ConcurrentHashMap.newKeySet();
 
-	private final Set<GrantedRun> runsOnGrant = ConcurrentHashMap.newKeySet();
+	private final Set<RunOnGrantMethod> runsOnGrant = ConcurrentHashMap.newKeySet();
 
 	private final Set<ThrowingListener> throwingListeners = new CopyOnWriteArraySet<>();
 
@@ -42,8 +42,8 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 
 	private final JobCoordinator coordinator;
 
-	public LeaderInspection(LeaderDefinitionReader reader, ProxyReach proxies, BooleanSupplier leaderElection,
-			JobCoordinator coordinator) {
+	public LeaderInspection(LeaderDefinitionReader reader, ProxyInterceptionCheck proxies,
+			BooleanSupplier leaderElection, JobCoordinator coordinator) {
 		super(LeaderOnly.class, reader, proxies);
 		this.leaderElection = leaderElection;
 		this.coordinator = coordinator;
@@ -67,7 +67,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		return List.copyOf(this.throwingListeners);
 	}
 
-	List<GrantedRun> runsOnGrant(String role) {
+	List<RunOnGrantMethod> runsOnGrant(String role) {
 		return this.runsOnGrant.stream().filter((run) -> run.role().equals(role)).toList();
 	}
 
@@ -78,10 +78,10 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		if (!definition.runOnGrant() && StartupCallback.is(type, method)) {
 			mistakes.accept(InvalidAnnotation.of(type, method,
 					"it is called while the application starts, when no instance leads yet, so it would never run",
-					ProxyReach.RUN_ON_GRANT));
+					ProxyInterceptionCheck.RUN_ON_GRANT));
 		}
 		checkListener(definition, InvalidAnnotation.describe(type, method));
-		if (BeanMethods.createsFunction(method) || BeanMethods.runsAtStartup(type, method)) {
+		if (BeanFactoryMethodCheck.createsFunction(method) || BeanFactoryMethodCheck.runsAtStartup(type, method)) {
 			this.warnings.add(onBeanMethod(type, method).toString());
 		}
 		if (!this.leaderElection.getAsBoolean()) {
@@ -128,7 +128,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 	protected void found(LeaderDefinition definition, String bean, Class<?> type, Method method) {
 		BeanMethod call = new BeanMethod(bean, method);
 		if (definition.runOnGrant()) {
-			this.runsOnGrant.add(new GrantedRun(definition.role(), call));
+			this.runsOnGrant.add(new RunOnGrantMethod(definition.role(), call));
 		}
 		if (definition.job() != null) {
 			this.coordinator.add(definition.job(), new JobLock.Role(definition.role()), call);

@@ -17,8 +17,8 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.spring.method.ListenerKind;
+import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
-import io.quorumlock.spring.method.call.LeaseSource;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.observation.LockObservationContext;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * skips or refuses the call.
  */
 record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, SkipListener skips,
-		Supplier<ListenerGate> listeners) implements LeaseSource {
+		Supplier<ListenerGate> listeners) implements CallLeaseSource {
 
 	@Override
 	public Object origin() {

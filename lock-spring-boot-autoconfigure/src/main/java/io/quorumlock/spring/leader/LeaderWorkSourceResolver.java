@@ -3,18 +3,18 @@ package io.quorumlock.spring.leader;
 import java.util.function.Supplier;
 
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.spring.method.call.LeaseSource;
+import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.run.ScheduledSource;
+import io.quorumlock.spring.schedule.run.JobLeaseSource;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 
 import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Chooses the source of the lease for each call of a {@code @LeaderOnly} method: a
- * {@link LeaderWorkSource}, wrapped in a {@link ScheduledSource} if the method is a job.
+ * {@link LeaderWorkSource}, wrapped in a {@link JobLeaseSource} if the method is a job.
  */
 public record LeaderWorkSourceResolver(Supplier<LeaderElection> election, Supplier<SkipListener> skips,
 		Supplier<JobCoordinator> coordinator,
@@ -31,10 +31,10 @@ public record LeaderWorkSourceResolver(Supplier<LeaderElection> election, Suppli
 	}
 
 	@Override
-	public LeaseSource source(LeaderDefinition definition, MethodCall call) {
+	public CallLeaseSource source(LeaderDefinition definition, MethodCall call) {
 		LeaderWorkSource work = new LeaderWorkSource(this.election.get(), definition, this.skips.get(), this.listeners);
 		JobDefinition job = definition.job();
-		return (job != null) ? ScheduledSource.of(job, call, this.coordinator, work, (scheduled) -> work) : work;
+		return (job != null) ? JobLeaseSource.of(job, call, this.coordinator, work, (scheduled) -> work) : work;
 	}
 
 }

@@ -136,7 +136,7 @@ public final class ReadinessListener
 
 	@Override
 	public int getPhase() {
-		return RoleGates.PHASE;
+		return LeaderWorkShutdown.PHASE;
 	}
 
 }

@@ -80,7 +80,7 @@ public final class RunOnGrantListener
 		}
 	}
 
-	private void call(GrantedRun run) {
+	private void call(RunOnGrantMethod run) {
 		try {
 			run.method().call(this.beans);
 		}

@@ -3,7 +3,7 @@ package io.quorumlock.spring.listener;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 
 import org.springframework.context.SmartLifecycle;
 
@@ -42,7 +42,7 @@ record BrokerContainer(LeaderListener listener, SmartLifecycle lifecycle, boolea
 			this.broker.stop(this.lifecycle, callback);
 		}
 		catch (LinkageError ex) {
-			LibraryChange.warn(
+			IncompatibleLibraryWarning.warn(
 					"A hand-over may return the prefetched messages of a @LeaderOnly listener to their queue",
 					ex.toString(), ex);
 			this.lifecycle.stop(callback);

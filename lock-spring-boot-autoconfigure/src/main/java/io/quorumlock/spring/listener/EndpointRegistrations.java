@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -79,8 +79,8 @@ public final class EndpointRegistrations implements ApplicationListener<ContextR
 				Class<?> type = this.context.getType(name, false);
 				if (type != null && LeaderListener.isDeclaredIn(type, packagePrefix)) {
 					throw new IllegalStateException("@LeaderOnly cannot keep the listeners of the bean '" + name
-							+ "' from starting with this version of their messaging library. " + LibraryChange.REMEDY,
-							ex);
+							+ "' from starting with this version of their messaging library. "
+							+ IncompatibleLibraryWarning.REMEDY, ex);
 				}
 			}
 			logger.debug("Could not intercept the listeners of {}, none of which is @LeaderOnly", packagePrefix, ex);

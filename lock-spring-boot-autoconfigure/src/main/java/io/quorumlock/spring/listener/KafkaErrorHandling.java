@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.ForeignField;
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -84,7 +84,7 @@ final class KafkaErrorHandling implements MethodInterceptor {
 			.map(Method::getName)
 			.forEach(missing::remove);
 		if (!missing.isEmpty()) {
-			LibraryChange.warn("A @LeaderOnly listener may lose a record when the leader loses its role",
+			IncompatibleLibraryWarning.warn("A @LeaderOnly listener may lose a record when the leader loses its role",
 					"the error handlers of Spring for Apache Kafka lack the methods " + missing);
 		}
 	}
@@ -93,7 +93,8 @@ final class KafkaErrorHandling implements MethodInterceptor {
 	static void checkQueuedFailures() {
 		Class<?> consumer = ForeignField.KAFKA_LISTENER_CONSUMER.typeIn(KafkaMessageListenerContainer.class);
 		if (consumer != null && ReflectionUtils.findMethod(consumer, HANDLE_QUEUED) == null) {
-			LibraryChange.warn("An asynchronous @LeaderOnly listener may lose failed records in a hand-over",
+			IncompatibleLibraryWarning.warn(
+					"An asynchronous @LeaderOnly listener may lose failed records in a hand-over",
 					consumer.getName() + " lacks the method " + HANDLE_QUEUED);
 		}
 	}

@@ -3,7 +3,7 @@ package io.quorumlock.spring.listener;
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import org.aopalliance.aop.Advice;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -34,7 +34,8 @@ record RabbitRetry(MethodInterceptor retry) implements MethodInterceptor {
 		// The two libraries have no other advice than their retries
 		String name = advice.getClass().getName();
 		if (name.startsWith("org.springframework.amqp.") || name.startsWith("org.springframework.retry.")) {
-			LibraryChange.warn("A @LeaderOnly listener may give a message up when the leader loses its role",
+			IncompatibleLibraryWarning.warn(
+					"A @LeaderOnly listener may give a message up when the leader loses its role",
 					"its advice " + name + " is not a known kind of retry");
 		}
 		return advice;

@@ -26,7 +26,7 @@ import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.election.LeadershipRevoking;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.listener.LeaderContainers;
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.leader.ListenerGate;
 import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.time.Ticker;
@@ -152,7 +152,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 				.addKeyValue("role", listener.role())
 				.setCause(cause)
 				.log("The listener {} {}. No instance consumes its messages while this one leads role '{}'. {}",
-						listener.name(), reason, listener.role(), LibraryChange.REMEDY);
+						listener.name(), reason, listener.role(), IncompatibleLibraryWarning.REMEDY);
 		}
 	}
 

@@ -27,12 +27,12 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 
 	private final List<MethodInspection<?>> inspections;
 
-	private final EarlyBeans earlyBeans;
+	private final EarlyBeanDetector earlyBeans;
 
 	private @Nullable AnnotatedBeans index;
 
 	public AnnotatedMethodScanner(ConfigurableListableBeanFactory beanFactory, List<MethodInspection<?>> inspections,
-			EarlyBeans earlyBeans) {
+			EarlyBeanDetector earlyBeans) {
 		this.beanFactory = beanFactory;
 		this.inspections = List.copyOf(inspections);
 		this.earlyBeans = earlyBeans;
@@ -88,7 +88,7 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 				.stream()
 				.map(LeasedMethod::type)
 				.distinct()
-				.forEach((type) -> SelfCalls.find(type).forEach(logger::warn)));
+				.forEach((type) -> SelfCallFinder.find(type).forEach(logger::warn)));
 		}
 	}
 

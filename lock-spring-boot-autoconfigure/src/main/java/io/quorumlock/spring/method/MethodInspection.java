@@ -16,10 +16,10 @@ public abstract class MethodInspection<D> {
 
 	private final AnnotationReader<D> reader;
 
-	private final ProxyReach proxies;
+	private final ProxyInterceptionCheck proxies;
 
 	protected MethodInspection(Class<? extends Annotation> annotationType, AnnotationReader<D> reader,
-			ProxyReach proxies) {
+			ProxyInterceptionCheck proxies) {
 		this.annotationType = annotationType;
 		this.reader = reader;
 		this.proxies = proxies;

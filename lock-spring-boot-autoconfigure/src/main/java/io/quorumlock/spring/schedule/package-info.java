@@ -6,7 +6,7 @@
  * <ol>
  * <li>The scheduler calls the method on every instance. The lock's interceptor asks the
  * {@code JobCoordinator} for a {@code ScheduledCall}.</li>
- * <li>The call takes the lock and reads the {@code JobRepository}. {@code JobTiming}
+ * <li>The call takes the lock and reads the {@code JobStateRepository}. {@code JobTiming}
  * decides whether the job is due.</li>
  * <li>The method runs under a {@code ScheduledLease}, which saves the run before it
  * releases the lock.</li>

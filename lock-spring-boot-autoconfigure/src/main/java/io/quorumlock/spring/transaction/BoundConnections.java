@@ -46,7 +46,7 @@ final class BoundConnections {
 	static void rollBack(DataSource dataSource, Work ending) {
 		Connection connection = DataSourceUtils.getConnection(dataSource);
 		try {
-			if (!LazyConnections.isPostponed(connection)) {
+			if (!LazyConnectionFencing.isPostponed(connection)) {
 				ending.run(connection);
 			}
 		}

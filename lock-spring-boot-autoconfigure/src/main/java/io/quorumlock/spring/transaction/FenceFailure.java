@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.FenceBlockers;
+import io.quorumlock.jdbc.store.FenceBlockerFinder;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
 
@@ -27,7 +27,7 @@ record FenceFailure(Connection connection, Throwable cause) {
 
 	/** A transaction that has given up waiting never commits, on any database. */
 	boolean forbidsCommit() {
-		if (this.cause instanceof SQLException failure && FenceBlockers.isTimeout(failure)) {
+		if (this.cause instanceof SQLException failure && FenceBlockerFinder.isTimeout(failure)) {
 			return true;
 		}
 		try {

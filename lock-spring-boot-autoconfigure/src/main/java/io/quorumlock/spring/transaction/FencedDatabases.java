@@ -37,12 +37,12 @@ final class FencedDatabases {
 
 	private final FenceCleanup cleanup;
 
-	private final UnfencedTransactions unfenced;
+	private final UnfencedTransactionWarnings unfenced;
 
 	/** The beans that were prepared at startup, which may be proxies. */
 	private final List<DataSource> beans = new CopyOnWriteArrayList<>();
 
-	private final LockDatabase locks;
+	private final LockTableLocator locks;
 
 	/** Where each database had its table at startup, before any tenant was chosen. */
 	private final Map<DataSource, String> schemaAtStartup = new ConcurrentHashMap<>();
@@ -53,8 +53,8 @@ final class FencedDatabases {
 	private final Set<DataSource> prepared = Collections
 		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
-	FencedDatabases(Fence fence, @Nullable DataSource only, LockDatabase locks, Ticker ticker,
-			UnfencedTransactions unfenced) {
+	FencedDatabases(Fence fence, @Nullable DataSource only, LockTableLocator locks, Ticker ticker,
+			UnfencedTransactionWarnings unfenced) {
 		this.fence = fence;
 		this.only = only;
 		this.locks = locks;

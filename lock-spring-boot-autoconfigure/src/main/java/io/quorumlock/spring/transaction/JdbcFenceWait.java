@@ -9,7 +9,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.Lease;
 import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.FenceBlockers;
+import io.quorumlock.jdbc.store.FenceBlockerFinder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +51,7 @@ final class JdbcFenceWait {
 		List<String> sessions = new ArrayList<>();
 		try {
 			FencedDatabases.withConnection(dataSource,
-					(other) -> sessions.addAll(FenceBlockers.during(this.connection, other)));
+					(other) -> sessions.addAll(FenceBlockerFinder.during(this.connection, other)));
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The database does not tell what a transaction waits for", ex);
@@ -77,8 +77,8 @@ final class JdbcFenceWait {
 		List<String> sessions = this.seen;
 		String setting = null;
 		try {
-			setting = FenceBlockers.setting(this.connection);
-			List<String> possible = FenceBlockers.after(fence, this.connection, this.time.elapsed());
+			setting = FenceBlockerFinder.setting(this.connection);
+			List<String> possible = FenceBlockerFinder.after(fence, this.connection, this.time.elapsed());
 			List<String> certain = possible.stream().filter(sessions::contains).toList();
 			sessions = certain.isEmpty() ? possible : certain;
 		}

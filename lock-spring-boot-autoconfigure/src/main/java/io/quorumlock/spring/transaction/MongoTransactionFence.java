@@ -63,7 +63,7 @@ public final class MongoTransactionFence implements NonJdbcFence {
 	/** How the transactions are fenced, for each database that has been prepared. */
 	private final Map<Database, Fencing> prepared = new ConcurrentHashMap<>();
 
-	private final LateReaders lateReaders = new LateReaders();
+	private final UnfencedReaderWarning lateReaders = new UnfencedReaderWarning();
 
 	private final MongoFence fence;
 
@@ -171,7 +171,7 @@ public final class MongoTransactionFence implements NonJdbcFence {
 		Transaction transaction = new Transaction(factory, MongoSessions.of(execution));
 		this.open.get().add(transaction);
 		TransactionSynchronizationManager.registerSynchronization(transaction);
-		List<Lease> leases = LeaseScope.all().stream().filter(LeaseTokens::canFence).toList();
+		List<Lease> leases = LeaseScope.all().stream().filter(FenceTokenSelector::canFence).toList();
 		try {
 			if (!leases.isEmpty() && prepare(factory)) {
 				raiseAndEnter(transaction, leases);
@@ -264,7 +264,7 @@ public final class MongoTransactionFence implements NonJdbcFence {
 	 */
 	@Override
 	public void join(Lease lease) {
-		if (LeaseTransactionListener.isCommitting() || lease.lock().isRole() || !LeaseTokens.canFence(lease)) {
+		if (LeaseTransactionListener.isCommitting() || lease.lock().isRole() || !FenceTokenSelector.canFence(lease)) {
 			return;
 		}
 		for (Transaction transaction : this.open.get()) {
@@ -286,7 +286,7 @@ public final class MongoTransactionFence implements NonJdbcFence {
 	}
 
 	private void join(Transaction transaction, Lease lease) {
-		if (LeaseTokens.isReader(lease)) {
+		if (FenceTokenSelector.isReader(lease)) {
 			this.lateReaders.warn(lease);
 			return;
 		}
@@ -378,7 +378,7 @@ public final class MongoTransactionFence implements NonJdbcFence {
 		 */
 		private List<Entry> reserve(String database, Lease lease) {
 			List<Entry> added = new ArrayList<>();
-			for (Map<String, Long> tokens : LeaseTokens.of(lease, MongoTransactionFence.this.names)) {
+			for (Map<String, Long> tokens : FenceTokenSelector.of(lease, MongoTransactionFence.this.names)) {
 				Token token = new Token(database, tokens);
 				if (this.entries.stream().noneMatch((entry) -> entry.token().equals(token))
 						&& MongoTransactionFence.this.open.get()

@@ -12,7 +12,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.reads.EarlierReads;
+import io.quorumlock.spring.reads.StaleReadGuard;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -31,15 +31,16 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	private final Supplier<@Nullable NonJdbcFence> furtherFence;
 
-	private final @Nullable EarlierReads reads;
+	private final @Nullable StaleReadGuard reads;
 
-	private final ReactiveTransactions reactive = new ReactiveTransactions();
+	private final ReactiveTransactionWarning reactive = new ReactiveTransactionWarning();
 
-	private final MissingFence missingFence;
+	private final MissingFenceWarning missingFence;
 
 	/** Creates the link to the transactions of all calling threads. */
 	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
-			Supplier<@Nullable NonJdbcFence> furtherFence, MissingFence missingFence, @Nullable EarlierReads reads) {
+			Supplier<@Nullable NonJdbcFence> furtherFence, MissingFenceWarning missingFence,
+			@Nullable StaleReadGuard reads) {
 		this.policy = policy;
 		this.fence = fence;
 		this.furtherFence = furtherFence;

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 
 import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.FenceBlockers;
+import io.quorumlock.jdbc.store.FenceBlockerFinder;
 import io.quorumlock.jdbc.store.FenceSweep;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
@@ -131,7 +131,7 @@ final class TableCleanup {
 			return "Make sure that the table exists, and grant the application's database user the privileges "
 					+ "'select', 'insert', 'update' and 'delete' on it";
 		}
-		if (failure instanceof SQLException timeout && FenceBlockers.isTimeout(timeout)) {
+		if (failure instanceof SQLException timeout && FenceBlockerFinder.isTimeout(timeout)) {
 			return "The statements of the cleanup time out. End the session that has locked the table or its row "
 					+ "'#cleanup', or reduce the load on the database";
 		}

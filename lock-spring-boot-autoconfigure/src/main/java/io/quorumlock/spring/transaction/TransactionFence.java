@@ -18,7 +18,7 @@ import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.FenceBlockers;
+import io.quorumlock.jdbc.store.FenceBlockerFinder;
 import io.quorumlock.jdbc.store.FenceCheck;
 import io.quorumlock.jdbc.store.FenceTable;
 import io.quorumlock.jdbc.store.ReaderSlotToken;
@@ -46,20 +46,20 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * <li>A transaction that starts under locks enters with all of them in {@link #begin}.
  * <li>A transaction that is already running when a lock is taken enters with that lock in
  * {@link #join}.
- * <li>Behind a lazy proxy, {@link LazyConnections} postpones both until the first
+ * <li>Behind a lazy proxy, {@link LazyConnectionFencing} postpones both until the first
  * statement.
  * </ul>
  * <p>
  * Read-only transactions do not enter. Neither do locks with several permits, whose
- * tokens do not order their holders. {@link LeaseTokens} has the rules for readers and
- * writers. A transaction enters only once with each lease, which
+ * tokens do not order their holders. {@link FenceTokenSelector} has the rules for readers
+ * and writers. A transaction enters only once with each lease, which
  * {@link FencedTransactions} tracks. {@link JdbcFenceWait} limits how long it waits for
  * former holders. {@link FenceFailure} decides whether it may commit after a failure.
  * <p>
  * {@link FencedDatabases} knows which databases are fenced and where their tables are,
  * and {@link BoundConnections} finds the connections of this thread.
- * {@link UnfencedTransactions} warns of the transactions that cannot be fenced or use
- * another {@code DataSource}.
+ * {@link UnfencedTransactionWarnings} warns of the transactions that cannot be fenced or
+ * use another {@code DataSource}.
  * <p>
  * The statements run on the thread and the connection of the transaction itself, because
  * its row locks must end exactly when it does. Only the {@link FenceCleanup} and the
@@ -87,9 +87,9 @@ public final class TransactionFence {
 
 	private final FencedTransactions fenced = new FencedTransactions();
 
-	private final UnfencedTransactions unfenced = new UnfencedTransactions();
+	private final UnfencedTransactionWarnings unfenced = new UnfencedTransactionWarnings();
 
-	private final LateReaders lateReaders = new LateReaders();
+	private final UnfencedReaderWarning lateReaders = new UnfencedReaderWarning();
 
 	/**
 	 * The token that the readers of each reader slot share, for as long as the slot is
@@ -106,7 +106,7 @@ public final class TransactionFence {
 	 * @param waitTime how long to wait for former holders, or {@code null} for the
 	 * default
 	 */
-	public TransactionFence(Fence fence, @Nullable DataSource only, LockDatabase locks,
+	public TransactionFence(Fence fence, @Nullable DataSource only, LockTableLocator locks,
 			Function<LockName, List<String>> names, Ticker ticker, Delay later, @Nullable Duration waitTime) {
 		this.waitTime = waitTime;
 		this.fence = fence;
@@ -150,7 +150,7 @@ public final class TransactionFence {
 	void begin(TransactionExecution transaction) {
 		List<Lease> leases = LeaseScope.all()
 			.stream()
-			.filter(LeaseTokens::canFence)
+			.filter(FenceTokenSelector::canFence)
 			.distinct()
 			.sorted(Comparator.comparing((lease) -> lease.lock().toString()))
 			.toList();
@@ -170,11 +170,11 @@ public final class TransactionFence {
 	 */
 	void join(Lease lease) {
 		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || LeaseTransactionListener.isCommitting()
-				|| lease.lock().isRole() || !LeaseTokens.canFence(lease)) {
+				|| lease.lock().isRole() || !FenceTokenSelector.canFence(lease)) {
 			return;
 		}
 		this.unfenced.checkRunning();
-		if (!LeaseTokens.isReader(lease)) {
+		if (!FenceTokenSelector.isReader(lease)) {
 			fenced().forEach((dataSource) -> pass(List.of(lease), false, dataSource));
 		}
 		else if (fenced().findAny().isPresent()) {
@@ -186,7 +186,7 @@ public final class TransactionFence {
 	 * Commits the tokens that a transaction has raised, before its work is rolled back.
 	 */
 	void keepRaised(TransactionExecution transaction) {
-		if (LeaseScope.all().stream().allMatch(LeaseTokens::isReader)) {
+		if (LeaseScope.all().stream().allMatch(FenceTokenSelector::isReader)) {
 			// The token of a reader is committed already
 			return;
 		}
@@ -218,7 +218,7 @@ public final class TransactionFence {
 		Transaction transaction = new Transaction(dataSource, this.databases.beanOf(dataSource), holder, connection,
 				isNew);
 		try {
-			LazyConnections.beforeFirstStatement(dataSource, connection, () -> {
+			LazyConnectionFencing.beforeFirstStatement(dataSource, connection, () -> {
 				List<Lease> entering = leases.stream()
 					.filter((lease) -> !this.fenced.contains(lease, transaction.bean(), holder))
 					.toList();
@@ -263,7 +263,7 @@ public final class TransactionFence {
 			if (this.databases.mayGoUnfenced(dataSource, transaction.connection(), ex)) {
 				return true;
 			}
-			RuntimeException reason = FenceBlockers.isTimeout(ex) ? wait.giveUp(this.fence, current, ex)
+			RuntimeException reason = FenceBlockerFinder.isTimeout(ex) ? wait.giveUp(this.fence, current, ex)
 					: translate(current, ex);
 			transaction.failed(ex, reason);
 			throw reason;
@@ -285,7 +285,7 @@ public final class TransactionFence {
 		List<FenceTable> passed = this.fenced.tables(lease, transaction.bean());
 		Runnable cancel = this.later.run(() -> wait.warn(lease, transaction.dataSource()));
 		try {
-			for (Map<String, Long> tokens : LeaseTokens.of(lease, this.names)) {
+			for (Map<String, Long> tokens : FenceTokenSelector.of(lease, this.names)) {
 				Fence.Outcome outcome = enter(lease, tokens, state, check, passed);
 				if (outcome == Fence.Outcome.REFUSED) {
 					throw new LeaseLostException(lease.lock(), Duration.ZERO, lease.fencingToken(),
@@ -308,9 +308,10 @@ public final class TransactionFence {
 			return check.enterAsWriter(state, tokens, passed);
 		}
 		Map.Entry<String, Long> only = tokens.entrySet().iterator().next();
-		if (LeaseTokens.isReader(lease)) {
-			return check.enterAsReader(this.readerSlotTokens.computeIfAbsent(LeaseTokens.readerSlots(lease).get(0),
-					(readerSlot) -> new ReaderSlotToken(only.getKey(), only.getValue())), passed);
+		if (FenceTokenSelector.isReader(lease)) {
+			return check
+				.enterAsReader(this.readerSlotTokens.computeIfAbsent(FenceTokenSelector.readerSlots(lease).get(0),
+						(readerSlot) -> new ReaderSlotToken(only.getKey(), only.getValue())), passed);
 		}
 		return check.enter(state, only.getKey(), only.getValue(), passed);
 	}

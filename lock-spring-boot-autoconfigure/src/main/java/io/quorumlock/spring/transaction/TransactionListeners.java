@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-import io.quorumlock.spring.reads.EarlierReads;
+import io.quorumlock.spring.reads.StaleReadGuard;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.ConfigurableTransactionManager;
@@ -21,9 +21,9 @@ public final class TransactionListeners implements TransactionExecutionListener 
 
 	private final LeaseTransactionListener leases;
 
-	private final MissingFence missingFence = new MissingFence();
+	private final MissingFenceWarning missingFence = new MissingFenceWarning();
 
-	private final @Nullable EarlierReads reads;
+	private final @Nullable StaleReadGuard reads;
 
 	private final List<TransactionExecutionListener> unbound;
 
@@ -32,17 +32,17 @@ public final class TransactionListeners implements TransactionExecutionListener 
 	 * @param reads deals with the data that was read before a lock, or {@code null} to
 	 * leave that data alone
 	 */
-	public TransactionListeners(Supplier<@Nullable TransactionFence> fence, @Nullable EarlierReads reads) {
+	public TransactionListeners(Supplier<@Nullable TransactionFence> fence, @Nullable StaleReadGuard reads) {
 		this.leases = new LeaseTransactionListener(fence);
 		this.reads = reads;
 		this.unbound = around(List.of(), null);
 	}
 
-	public MissingFence missingFence() {
+	public MissingFenceWarning missingFence() {
 		return this.missingFence;
 	}
 
-	public @Nullable EarlierReads reads() {
+	public @Nullable StaleReadGuard reads() {
 		return this.reads;
 	}
 
@@ -50,7 +50,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 	public void addTo(ConfigurableTransactionManager manager) {
 		List<TransactionExecutionListener> others = new ArrayList<>(manager.getTransactionExecutionListeners());
 		others.removeIf((each) -> each instanceof TransactionListeners || each instanceof LeaseTransactionListener
-				|| each instanceof MissingFence || each instanceof RefreshListener);
+				|| each instanceof MissingFenceWarning || each instanceof RefreshListener);
 		manager.setTransactionExecutionListeners(
 				around(others, (manager instanceof AbstractPlatformTransactionManager blocking) ? blocking : null));
 	}

@@ -14,9 +14,10 @@ import org.springframework.core.NativeDetector;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * A {@code DataSource} whose connections pass through {@link LazyConnections}. It is a
- * proxy of the same class as its target wherever that is possible, because an application
- * may cast the target of its lazy proxy, for example to add a tenant to a router.
+ * A {@code DataSource} whose connections pass through {@link LazyConnectionFencing}. It
+ * is a proxy of the same class as its target wherever that is possible, because an
+ * application may cast the target of its lazy proxy, for example to add a tenant to a
+ * router.
  */
 public interface WatchedDataSource extends DataSource {
 

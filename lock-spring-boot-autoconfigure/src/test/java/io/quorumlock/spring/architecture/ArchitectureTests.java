@@ -214,7 +214,8 @@ class ArchitectureTests {
 	@Test
 	void onlyOtherDataAndTheServersAddressNeedSpringDataRedis() {
 		check(noClasses().that()
-			.haveNameNotMatching(".*\\.(RedisAuditEventRepository|FencedRedis|OtherRedis|FactoryConnectionDetails)")
+			.haveNameNotMatching(
+					".*\\.(RedisAuditEventRepository|FencedRedis|UnusedRedisProbe|FactoryConnectionDetails)")
 			// Looks at the application's own cache
 			.and()
 			.doNotHaveSimpleName("RedisCacheWriters")
@@ -241,7 +242,7 @@ class ArchitectureTests {
 		check(noClasses().that()
 			.haveNameNotMatching(".*\\.(LeaseElement|ReactorLeases|SuspendingExecution|CoroutineWork)(\\$.*)?")
 			.and()
-			.haveNameNotMatching(".*\\.KotlinResult\\$Reflection")
+			.haveNameNotMatching(".*\\.KotlinNullability\\$Reflection")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("kotlin..", "kotlinx.."));

@@ -9,7 +9,7 @@ import io.quorumlock.LockAccess;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.lock.advice.LateCacheWrites;
+import io.quorumlock.spring.lock.advice.AsyncCacheWriteWarning;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.TestTimeouts;
@@ -36,7 +36,9 @@ import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactor
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link LateCacheWrites}, with the Redis cache of Spring Data Redis 4. */
+/**
+ * Tests for {@link AsyncCacheWriteWarning}, with the Redis cache of Spring Data Redis 4.
+ */
 class LateCacheWritesTests {
 
 	private static RedisQuorum redis;
@@ -145,7 +147,7 @@ class LateCacheWritesTests {
 
 	private static List<String> warnings(Function<RedisConnectionFactory, CacheManager> caches,
 			BiConsumer<Locked, Balances> calls) {
-		try (Warnings warnings = new Warnings(LateCacheWrites.class)) {
+		try (Warnings warnings = new Warnings(AsyncCacheWriteWarning.class)) {
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, LockAutoConfiguration.class,
 						RedisLockAutoConfiguration.class))

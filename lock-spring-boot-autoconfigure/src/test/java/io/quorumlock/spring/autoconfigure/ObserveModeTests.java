@@ -13,7 +13,7 @@ import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.lock.BlockReason;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
-import io.quorumlock.spring.lock.advice.BlockReports;
+import io.quorumlock.spring.lock.advice.WouldHaveBlockedReporter;
 import io.quorumlock.testkit.FreePorts;
 import org.junit.jupiter.api.Test;
 
@@ -95,7 +95,7 @@ class ObserveModeTests {
 	@Test
 	void enforcesUnlessToldOtherwise() {
 		this.plain.run((context) -> {
-			assertThat(context).doesNotHaveBean(BlockReports.class);
+			assertThat(context).doesNotHaveBean(WouldHaveBlockedReporter.class);
 			context.getBean(FakeLockManager.class).loseQuorum();
 			assertThatThrownBy(() -> context.getBean(Orders.class).pay("42"))
 				.hasMessageContaining("could not be acquired");

@@ -8,7 +8,7 @@ import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.TransactionFenceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.lock.advice.BlockReports;
+import io.quorumlock.spring.lock.advice.WouldHaveBlockedReporter;
 import io.quorumlock.spring.transaction.TransactionFence;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +67,7 @@ class SettingTests {
 	@Test
 	void blankBehindAValueDoesNotCount() {
 		this.runner.withInitializer(new Variables(Map.of("LOCK_MODE", "Observe ", "LOCK_ENABLED", "true ")))
-			.run((context) -> assertThat(context).hasSingleBean(BlockReports.class));
+			.run((context) -> assertThat(context).hasSingleBean(WouldHaveBlockedReporter.class));
 	}
 
 }

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.spring.boot.ForeignField;
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.boot.RenamingExtension;
 import io.quorumlock.spring.fake.Warnings;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -21,7 +21,8 @@ class ChangedPoolTests {
 	@ParameterizedTest
 	@CsvSource({ "com.zaxxer., nothingAtAll, 0", "com.zaxxer., hikariPool, 1", "com.zaxxer., cancelLeakTask, 1" })
 	void poolThatCannotSetAConnectionAsideIsReportedOnce(String prefix, String name, int count) throws SQLException {
-		try (Warnings warnings = new Warnings(LibraryChange.class); HikariDataSource pool = new HikariDataSource()) {
+		try (Warnings warnings = new Warnings(IncompatibleLibraryWarning.class);
+				HikariDataSource pool = new HikariDataSource()) {
 			pool.setJdbcUrl("jdbc:h2:mem:");
 			for (int i = 0; i < 2; i++) {
 				try (Connection borrowed = pool.getConnection();
@@ -32,7 +33,7 @@ class ChangedPoolTests {
 			}
 			assertThat(warnings.messages()).hasSize(count)
 				.allSatisfy((warning) -> assertThat(warning).contains(ForeignField.PINNING_LOSS, name,
-						LibraryChange.REMEDY));
+						IncompatibleLibraryWarning.REMEDY));
 		}
 	}
 

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.TestTimeouts;
@@ -71,7 +71,7 @@ class ConnectionNameTests {
 	}
 
 	private static LockConnections forLocks(DataSource dataSource) {
-		Member self = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+		RegisteredLockManager self = RegisteredLockManager.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
 		return LockConnections.toKeep(dataSource, "lock_", self, TestTimeouts.LIMIT);
 	}
 

@@ -16,7 +16,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.InstalledServer;
@@ -47,7 +47,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** When a connection outside of the pool is used, and what becomes of a borrowed one. */
 class LockConnectionsTests {
 
-	private static final Member SELF = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+	private static final RegisteredLockManager SELF = RegisteredLockManager.ofApplication("shop", "shop-1",
+			TestTimeouts.LEASE_TIME);
 
 	private static final String BORROWED = "Connections come from the DataSource itself, because ";
 

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.TestTimeouts;
@@ -28,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** Where the connections come from during and after a restart or a failover. */
 class PassingFailureTests {
 
-	private static final Member SELF = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+	private static final RegisteredLockManager SELF = RegisteredLockManager.ofApplication("shop", "shop-1",
+			TestTimeouts.LEASE_TIME);
 
 	private final Network network = new Network();
 

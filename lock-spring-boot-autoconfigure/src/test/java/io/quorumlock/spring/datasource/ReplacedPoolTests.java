@@ -5,7 +5,7 @@ import java.sql.SQLException;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AutoClose;
@@ -111,7 +111,7 @@ class ReplacedPoolTests {
 	}
 
 	private Connection open(Wrapper wrapper) throws SQLException {
-		Member self = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+		RegisteredLockManager self = RegisteredLockManager.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
 		return LockConnections.toKeep(wrapper.around(this.target), "lock_", self, TestTimeouts.LIMIT).getConnection();
 	}
 

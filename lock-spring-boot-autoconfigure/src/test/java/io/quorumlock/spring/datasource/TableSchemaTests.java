@@ -10,7 +10,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.jdbc.store.AmbiguousTablesException;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Schema;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -28,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /** All instances of a deployment choose the same tables, or refuse to choose. */
 class TableSchemaTests {
 
-	private static final Member SELF = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+	private static final RegisteredLockManager SELF = RegisteredLockManager.ofApplication("shop", "shop-1",
+			TestTimeouts.LEASE_TIME);
 
 	private final String url = "jdbc:h2:mem:" + UUID.randomUUID();
 

@@ -11,7 +11,7 @@ import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.QuorumUnavailableException;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
@@ -124,7 +124,7 @@ class UnknownWrapperTests {
 	}
 
 	private static LockConnections connections(DataSource dataSource) {
-		Member self = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+		RegisteredLockManager self = RegisteredLockManager.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
 		return LockConnections.toKeep(dataSource, "lock_", self, TestTimeouts.LIMIT);
 	}
 

@@ -14,7 +14,7 @@ import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.ReactiveLease;
 import io.quorumlock.internal.LeaseScope;
-import io.quorumlock.internal.Reentry;
+import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.fake.FakeLease;
@@ -167,7 +167,7 @@ class FencingTokenTests {
 	void keysOfDifferentLeasesArriveWithTheirOwnTokens() throws Exception {
 		Lease added = new FakeLease(LockName.of("orders", "4,3"), 9, null, (released) -> {
 		});
-		SharedLease both = Reentry
+		SharedLease both = ReentrantJoin
 			.ofKeys(List.of(new SharedLease(this, lease(7))), this,
 					LeaseRequest.of(LockName.of("orders", List.of("42", "4,3"))), List.of())
 			.with(new SharedLease(this, added));

@@ -12,7 +12,7 @@ import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.time.SystemTimeSource;
-import io.quorumlock.spring.waits.LongWaits;
+import io.quorumlock.spring.waits.LongWaitReporter;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -30,7 +30,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link RoleCampaigns} and {@link RoleGates}.
+ * Tests for {@link RoleCampaigns} and {@link LeaderWorkShutdown}.
  */
 class RoleCampaignsTests {
 
@@ -39,8 +39,8 @@ class RoleCampaignsTests {
 	private final RoleCampaigns campaigns = new RoleCampaigns(this.election, () -> Set.of("reports"),
 			new RoleCheck((role) -> RoleSettings.defaults(), Set.of(), Duration.ofSeconds(30)));
 
-	private final RoleGates gates = new RoleGates(this.campaigns,
-			new LongWaits(new SystemTimeSource(false), (startup) -> List.of()));
+	private final LeaderWorkShutdown gates = new LeaderWorkShutdown(this.campaigns,
+			new LongWaitReporter(new SystemTimeSource(false), (startup) -> List.of()));
 
 	@Test
 	void campaignsWhenTheApplicationAcceptsTrafficAndNotBefore() {
@@ -64,7 +64,7 @@ class RoleCampaignsTests {
 			.initializers((context) -> {
 				GenericApplicationContext beans = (GenericApplicationContext) context;
 				beans.registerBean("campaigns", RoleCampaigns.class, () -> this.campaigns);
-				beans.registerBean("gates", RoleGates.class, () -> this.gates);
+				beans.registerBean("gates", LeaderWorkShutdown.class, () -> this.gates);
 				beans.addApplicationListener(warmUp);
 			})
 			.build();

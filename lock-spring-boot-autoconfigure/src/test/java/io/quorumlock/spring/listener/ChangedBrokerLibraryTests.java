@@ -9,7 +9,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.boot.RenamingExtension;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
@@ -109,7 +109,7 @@ class ChangedBrokerLibraryTests {
 		BrokerAdapter broker = mock(BrokerAdapter.class, (call) -> {
 			throw new NoSuchMethodError("setForceCloseChannel");
 		});
-		try (Warnings warnings = new Warnings(LibraryChange.class)) {
+		try (Warnings warnings = new Warnings(IncompatibleLibraryWarning.class)) {
 			new BrokerContainer(new LeaderListener("orders", "orders", List.of()), container, true, broker, container,
 					() -> true)
 				.stop(() -> {
@@ -196,7 +196,7 @@ class ChangedBrokerLibraryTests {
 	private void assertReported(ApplicationContext context, Warnings warnings, String name) {
 		assertThat(warnings.messages()).singleElement()
 			.asString()
-			.contains(".orders(", "does not start", name, LibraryChange.REMEDY);
+			.contains(".orders(", "does not start", name, IncompatibleLibraryWarning.REMEDY);
 		RoleContainers containers = context.getBean(RoleContainers.class);
 		assertThat(containers.stopped("orders")).isEmpty();
 		this.election.led.add("orders");
@@ -208,7 +208,8 @@ class ChangedBrokerLibraryTests {
 	}
 
 	private static void assertWarnedOf(Warnings warnings, String names, int count) {
-		assertThat(warnings.messages()).hasSize(count).allMatch((warning) -> warning.contains(LibraryChange.REMEDY));
+		assertThat(warnings.messages()).hasSize(count)
+			.allMatch((warning) -> warning.contains(IncompatibleLibraryWarning.REMEDY));
 		if (count > 0) {
 			assertThat(String.join("\n", warnings.messages())).contains(names.split("\\+"));
 		}

@@ -231,7 +231,7 @@ class InvalidAnnotationTests {
 			.anyMatch((text) -> text.contains("WrongType.later()") && text.contains("it returns Future"));
 	}
 
-	private static LockInspection lockInspection(ProxyReach proxies, boolean lockManager) {
+	private static LockInspection lockInspection(ProxyInterceptionCheck proxies, boolean lockManager) {
 		LockDefinitionReader reader = new LockDefinitionReader(new MockEnvironment()::resolveRequiredPlaceholders,
 				new JobDefinitionReader((value) -> value), () -> (name) -> LockTimes.UNSET,
 				() -> new DeclaredNames(Set.of()));
@@ -261,7 +261,7 @@ class InvalidAnnotationTests {
 		}, POLICY, NoScheduledRuns.create());
 	}
 
-	private static LeaderInspection leaderInspection(ProxyReach proxies, boolean election) {
+	private static LeaderInspection leaderInspection(ProxyInterceptionCheck proxies, boolean election) {
 		LeaderDefinitionReader reader = new LeaderDefinitionReader(new MockEnvironment()::resolveRequiredPlaceholders,
 				new JobDefinitionReader((value) -> value));
 		return new LeaderInspection(reader, proxies, () -> election, NoScheduledRuns.create());
@@ -296,7 +296,7 @@ class InvalidAnnotationTests {
 		}
 
 		List<InvalidAnnotation> inspect(Class<?> type, boolean classProxies, boolean hasStore) {
-			ProxyReach proxies = new ProxyReach(classProxies);
+			ProxyInterceptionCheck proxies = new ProxyInterceptionCheck(classProxies);
 			var inspection = (this == LOCK) ? lockInspection(proxies, hasStore) : leaderInspection(proxies, hasStore);
 			List<InvalidAnnotation> found = new ArrayList<>();
 			AnnotatedMethods.of(type, this.annotation)

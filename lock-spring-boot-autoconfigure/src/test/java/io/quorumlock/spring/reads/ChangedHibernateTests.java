@@ -5,7 +5,7 @@ import java.util.UUID;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.boot.RenamingExtension;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
@@ -65,7 +65,9 @@ class ChangedHibernateTests {
 			assertThat(sold()).isOne();
 			assertRunsWithoutRefresh();
 			assertRunsWithoutRefresh();
-		})).singleElement().asString().contains("no longer refreshed", name.substring(0, 10), LibraryChange.REMEDY);
+		})).singleElement()
+			.asString()
+			.contains("no longer refreshed", name.substring(0, 10), IncompatibleLibraryWarning.REMEDY);
 	}
 
 	@ParameterizedTest

@@ -15,7 +15,7 @@ import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.reads.Shop.Database;
 import io.quorumlock.spring.reads.Shop.Product;
 import io.quorumlock.spring.reads.Shop.Service;
-import io.quorumlock.spring.transaction.TransactionalActions;
+import io.quorumlock.spring.transaction.TransactionalActionContext;
 import jakarta.persistence.EntityManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -39,7 +39,7 @@ class LockInCodeTests {
 
 	private final AnnotationConfigApplicationContext application = new AnnotationConfigApplicationContext();
 
-	private final Warnings warnings = new Warnings(TransactionalActions.class);
+	private final Warnings warnings = new Warnings(TransactionalActionContext.class);
 
 	private TransactionTemplate transactions;
 

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import javax.sql.DataSource;
 
 import io.quorumlock.LeaseLostException;
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.boot.RenamingExtension;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.MongoReplicaSet;
@@ -47,9 +47,10 @@ class ChangedTransactionLibraryTests {
 	@CsvSource({ "org.springframework.jdbc., nothingAtAll, 0", "org.springframework.jdbc., Lazy Connection, 1" })
 	void lazyProxyThatHidesItsStateIsReportedOnce(String prefix, String name, int count) throws SQLException {
 		DataSource lazy = new LazyConnectionDataSourceProxy(new DriverManagerDataSource("jdbc:h2:mem:"));
-		try (Warnings warnings = new Warnings(LibraryChange.class); Connection connection = lazy.getConnection()) {
+		try (Warnings warnings = new Warnings(IncompatibleLibraryWarning.class);
+				Connection connection = lazy.getConnection()) {
 			for (int i = 0; i < 2; i++) {
-				LazyConnections.beforeFirstStatement(lazy, connection, () -> {
+				LazyConnectionFencing.beforeFirstStatement(lazy, connection, () -> {
 				});
 			}
 			assertThat(warnings.messages()).hasSize(count).allMatch((warning) -> warning.contains("tenant"));

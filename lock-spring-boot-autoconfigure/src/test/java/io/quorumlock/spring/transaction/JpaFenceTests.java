@@ -83,7 +83,7 @@ class JpaFenceTests {
 			deposit(1);
 			deposit(2);
 			assertThat(warnings.messages()).singleElement().asString().contains("not fenced", "JpaTransactionManager");
-			this.transactions.executeWithoutResult((status) -> new UnfencedTransactions().checkRunning());
+			this.transactions.executeWithoutResult((status) -> new UnfencedTransactionWarnings().checkRunning());
 			assertThat(warnings.messages()).hasSize(2);
 		}
 	}

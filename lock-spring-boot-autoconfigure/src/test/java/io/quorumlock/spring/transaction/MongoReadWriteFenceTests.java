@@ -200,7 +200,7 @@ class MongoReadWriteFenceTests implements TransactionExecutionListener, CommandL
 			book(writer);
 		});
 		assertRefused(() -> book(former));
-		try (Warnings warnings = new Warnings(LateReaders.class)) {
+		try (Warnings warnings = new Warnings(UnfencedReaderWarning.class)) {
 			this.transactions.executeWithoutResult((status) -> {
 				this.fence.join(later);
 				inOtherThread(() -> book(later)).join();

@@ -350,7 +350,7 @@ class ReadWriteFenceTests {
 		Lease later = holders.reader();
 		payAndJoin(writer);
 		assertRefused(() -> pay(former));
-		try (Warnings warnings = new Warnings(LateReaders.class)) {
+		try (Warnings warnings = new Warnings(UnfencedReaderWarning.class)) {
 			this.transactions.executeWithoutResult((status) -> {
 				this.fence.join(later);
 				inOtherThread(() -> pay(later)).join();

@@ -97,7 +97,8 @@ final class ReadWriteHolders implements AutoCloseable {
 				.toList();
 			List<Lease> writers = line.stream().map(CompletableFuture::join).toList();
 			for (int i = 1; i < writers.size(); i++) {
-				if (LeaseTokens.readerSlots(writers.get(i - 1)).equals(LeaseTokens.readerSlots(writers.get(i)))) {
+				if (FenceTokenSelector.readerSlots(writers.get(i - 1))
+					.equals(FenceTokenSelector.readerSlots(writers.get(i)))) {
 					return writers.subList(i - 1, i + 1);
 				}
 			}

@@ -4,7 +4,7 @@ import io.quorumlock.annotation.LeaderOnly
 import io.quorumlock.annotation.NotLeaderException
 import io.quorumlock.annotation.OnFollower.THROW
 import io.quorumlock.spring.fake.FakeLeaderElection
-import io.quorumlock.spring.method.SelfCalls
+import io.quorumlock.spring.method.SelfCallFinder
 import io.quorumlock.spring.method.call.BeanMethod
 import kotlinx.coroutines.runBlocking
 import kotlinx.coroutines.yield
@@ -42,7 +42,7 @@ internal class KotlinFunctionTests {
 
 	@Test
 	fun callsOnThisAreFound() {
-		assertThat(SelfCalls.find(Careless::class.java).map { it.substringBefore("()").substringAfterLast(".") })
+		assertThat(SelfCallFinder.find(Careless::class.java).map { it.substringBefore("()").substringAfterLast(".") })
 			.containsExactly("inCoroutine", "inLambda", "suspending", "withDefault")
 	}
 

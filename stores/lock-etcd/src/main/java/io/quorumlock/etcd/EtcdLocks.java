@@ -5,7 +5,7 @@ import io.quorumlock.etcd.client.EtcdRecords;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordLockManagerFactory;
 
 /**
  * Connects a lock manager to an etcd cluster, without Spring. For example, to let one
@@ -58,7 +58,7 @@ public final class EtcdLocks {
 	 */
 	public static QuorumLockManager connect(QuorumSettings settings, EtcdSettings etcd,
 			RecordNodeSettings nodeSettings) {
-		return RecordLocks.connect("etcd", new EtcdRecords(etcd), settings, nodeSettings);
+		return RecordLockManagerFactory.connect("etcd", new EtcdRecords(etcd), settings, nodeSettings);
 	}
 
 	/**

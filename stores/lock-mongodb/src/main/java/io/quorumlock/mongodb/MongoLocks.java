@@ -9,7 +9,7 @@ import io.quorumlock.mongodb.store.MongoRecords;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordLockManagerFactory;
 
 /**
  * Connects a lock manager to MongoDB, without Spring. It needs the driver
@@ -77,7 +77,8 @@ public final class MongoLocks {
 			String database, String collection) {
 		Duration timeout = (settings.storeTimeout().compareTo(SHORTEST_TIMEOUT) > 0) ? settings.storeTimeout()
 				: SHORTEST_TIMEOUT;
-		return RecordLocks.connect("mongodb", new MongoRecords(clientSettings, database, collection, timeout), settings,
+		return RecordLockManagerFactory.connect("mongodb",
+				new MongoRecords(clientSettings, database, collection, timeout), settings,
 				RecordNodeSettings.defaults());
 	}
 

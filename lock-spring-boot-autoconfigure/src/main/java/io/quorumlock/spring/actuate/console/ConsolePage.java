@@ -47,7 +47,7 @@ final class ConsolePage {
 	 */
 	private static final Duration SHORTEST_HISTORY = Duration.ofMinutes(1);
 
-	private final Overview overview;
+	private final ConsoleOverview overview;
 
 	private final JobTable jobs;
 
@@ -66,7 +66,7 @@ final class ConsolePage {
 
 	private final Predicate<LockName> isOfJob;
 
-	ConsolePage(Overview overview, JobTable jobs, @Nullable InstanceTable running, ConsoleLinks links,
+	ConsolePage(ConsoleOverview overview, JobTable jobs, @Nullable InstanceTable running, ConsoleLinks links,
 			Predicate<LockName> isOfJob) {
 		this.jobs = jobs;
 		this.running = running;
@@ -147,13 +147,13 @@ final class ConsolePage {
 	}
 
 	private String leadersTile() {
-		List<Overview.Role> roles = this.overview.roles();
+		List<ConsoleOverview.Role> roles = this.overview.roles();
 		if (roles.isEmpty()) {
 			return "";
 		}
 		List<String> leaderless = roles.stream()
 			.filter((role) -> role.leader() == null)
-			.map(Overview.Role::name)
+			.map(ConsoleOverview.Role::name)
 			.toList();
 		if (!leaderless.isEmpty()) {
 			return Html.tile("bad", "Leaders", isComplete() ? "No leader" : "Unknown",
@@ -166,7 +166,7 @@ final class ConsolePage {
 			.toList();
 		boolean isOne = leaders.size() == 1;
 		return Html.tile("good", isOne ? "Leader" : "Leaders", names(leaders, "instance"),
-				(isOne ? "leads " : "lead ") + names(roles.stream().map(Overview.Role::name).toList(), "role"));
+				(isOne ? "leads " : "lead ") + names(roles.stream().map(ConsoleOverview.Role::name).toList(), "role"));
 	}
 
 	/** Lists a few names, or counts many. */
@@ -208,7 +208,7 @@ final class ConsolePage {
 						this.overview.roles().stream().map((role) -> row(role, begin)), ""));
 	}
 
-	private Html.Row row(Overview.Role role, Instant begin) {
+	private Html.Row row(ConsoleOverview.Role role, Instant begin) {
 		Leader leader = role.leader();
 		String next = role.candidates()
 			.stream()
@@ -221,7 +221,7 @@ final class ConsolePage {
 				next, history(role, begin), stepDown(role));
 	}
 
-	private String history(Overview.Role role, Instant begin) {
+	private String history(ConsoleOverview.Role role, Instant begin) {
 		Leader leader = role.leader();
 		List<HistoryEvent> terms = Stream
 			.concat(this.overview.terms().stream().filter((term) -> term.subject().equals(role.name())),
@@ -242,7 +242,7 @@ final class ConsolePage {
 		return timeline.html();
 	}
 
-	private String stepDown(Overview.Role role) {
+	private String stepDown(ConsoleOverview.Role role) {
 		Leader leader = role.leader();
 		if (leader == null || this.links.stepDown() == null) {
 			return "";

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.stored.ItemProgress;
-import io.quorumlock.spring.schedule.stored.JobFailures;
+import io.quorumlock.spring.schedule.stored.JobFailureRule;
 import io.quorumlock.spring.schedule.stored.JobPause;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +95,7 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 	}
 
 	private static List<HistoryEntry> failures(JobStatus job) {
-		return JobFailures.of(job.runs());
+		return JobFailureRule.of(job.runs());
 	}
 
 	private String state(JobStatus job, UnaryOperator<String> badge) {

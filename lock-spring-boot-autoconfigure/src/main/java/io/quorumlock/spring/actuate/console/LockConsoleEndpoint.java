@@ -24,7 +24,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.node.set.RegisteredInstance;
 import io.quorumlock.quorum.engine.LockEngine;
-import io.quorumlock.spring.actuate.Answers;
+import io.quorumlock.spring.actuate.EndpointWait;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.status.HeldLock;
@@ -67,7 +67,7 @@ public class LockConsoleEndpoint {
 
 	private final ConsoleLinks links;
 
-	private final @Nullable ConsoleStore store;
+	private final @Nullable ConsoleStoreInfo store;
 
 	private String page = "";
 
@@ -81,7 +81,7 @@ public class LockConsoleEndpoint {
 	 * page then lists no instances
 	 */
 	public LockConsoleEndpoint(LockEngine engine, LeaderElection election, LockHistory history,
-			JobCoordinator coordinator, ConsoleLinks links, @Nullable ConsoleStore store) {
+			JobCoordinator coordinator, ConsoleLinks links, @Nullable ConsoleStoreInfo store) {
 		this.coordinator = coordinator;
 		this.engine = engine;
 		this.election = election;
@@ -118,7 +118,7 @@ public class LockConsoleEndpoint {
 		this.engine.probe(probe::complete);
 		HeldLocks held = await(this.engine.monitor().heldLocks(), new HeldLocks(List.of(), false));
 		QuorumHealth health = await(probe, new QuorumHealth(this.engine.settings().quorum(), List.of()));
-		Overview overview = overview(held, health);
+		ConsoleOverview overview = overview(held, health);
 		return new ConsolePage(overview,
 				new JobTable(await(jobs, this.coordinator.status()), overview.at(), this.links.jobs()),
 				(registered != null) ? instances(registered, held, health) : null, this.links, this.history::isOfJob)
@@ -138,11 +138,11 @@ public class LockConsoleEndpoint {
 			.flatMap((lock) -> lock.holders().stream())
 			.map(LockClaim::instanceId)
 			.collect(Collectors.toSet());
-		return new InstanceTable(Answers.await(registered), active);
+		return new InstanceTable(EndpointWait.await(registered), active);
 	}
 
 	private static <T> T await(CompletionStage<T> stage, T otherwise) throws InterruptedException {
-		return Objects.requireNonNullElse(Answers.await(stage), otherwise);
+		return Objects.requireNonNullElse(EndpointWait.await(stage), otherwise);
 	}
 
 	/** Returns a file that the page uses, {@code null} for any other name. */
@@ -154,7 +154,7 @@ public class LockConsoleEndpoint {
 				type);
 	}
 
-	private Overview overview(HeldLocks held, QuorumHealth health) {
+	private ConsoleOverview overview(HeldLocks held, QuorumHealth health) {
 		List<HeldLock> locks = held.locks()
 			.stream()
 			.filter((lock) -> !lock.lock().isRole())
@@ -162,7 +162,7 @@ public class LockConsoleEndpoint {
 				.reversed()
 				.thenComparing(HeldLock::askedAt))
 			.toList();
-		return new Overview(this.engine.settings().instanceId(), this.engine.settings().namespace(),
+		return new ConsoleOverview(this.engine.settings().instanceId(), this.engine.settings().namespace(),
 				this.engine.ticker().now().truncatedTo(ChronoUnit.MILLIS),
 				new StoreTable(health, (this.store != null) ? this.store.products().get() : Map.of()),
 				new HeldLocks(locks, held.complete()), roles(held), this.history.latest(HistoryEvent.Kind.WAITED),
@@ -170,7 +170,7 @@ public class LockConsoleEndpoint {
 				this.history.latest(HistoryEvent.Kind.LED));
 	}
 
-	private List<Overview.Role> roles(HeldLocks held) {
+	private List<ConsoleOverview.Role> roles(HeldLocks held) {
 		Map<String, Leader> leaders = new TreeMap<>();
 		held.locks()
 			.stream()
@@ -182,7 +182,7 @@ public class LockConsoleEndpoint {
 			.sorted()
 			// Asking for a role also makes this instance follow its future leaders
 			.map((role) -> this.election.leadership(role).status())
-			.map((status) -> new Overview.Role(status.role(),
+			.map((status) -> new ConsoleOverview.Role(status.role(),
 					leaders.getOrDefault(status.role(), held.complete() ? null : known(status.leader())),
 					candidates(status)))
 			.filter((role) -> role.leader() != null || !role.candidates().isEmpty())

@@ -6,7 +6,7 @@ import io.quorumlock.spring.actuate.LeadershipEndpointWebExtension;
 import io.quorumlock.spring.actuate.LockJobsEndpointWebExtension;
 import io.quorumlock.spring.actuate.LocksEndpointWebExtension;
 import io.quorumlock.spring.actuate.console.ConsoleLinks;
-import io.quorumlock.spring.actuate.console.ConsoleStore;
+import io.quorumlock.spring.actuate.console.ConsoleStoreInfo;
 import io.quorumlock.spring.actuate.console.LockConsoleEndpoint;
 import io.quorumlock.spring.actuate.console.LockHistory;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
@@ -69,10 +69,10 @@ public final class LockConsoleEndpointAutoConfiguration {
 	}
 
 	/** Uses the nodes only if they exist, so that no unused store is connected. */
-	private static @Nullable ConsoleStore store(ConfigurableListableBeanFactory beans) {
+	private static @Nullable ConsoleStoreInfo store(ConfigurableListableBeanFactory beans) {
 		String[] names = beans.getBeanNamesForType(ConnectedNodes.class, false, false);
 		return (names.length == 1 && beans.getSingleton(names[0]) instanceof ConnectedNodes nodes)
-				? new ConsoleStore(nodes::products, nodes::readInstances) : null;
+				? new ConsoleStoreInfo(nodes::products, nodes::readInstances) : null;
 	}
 
 	private static @Nullable String path(String up, String id, ObjectProvider<?> endpoint,

@@ -45,7 +45,8 @@ public final class LocksEndpointAutoConfiguration {
 		if (resolver != null && resolver.accessFor(ID, Access.READ_ONLY) == Access.UNRESTRICTED) {
 			lockManager.engine().monitor().acceptForcedReleases();
 		}
-		ConfiguredTimes times = new ConfiguredTimes((name) -> settings.times(settings.names().keyOf(name)), properties);
+		ConfiguredTimeResolver times = new ConfiguredTimeResolver(
+				(name) -> settings.times(settings.names().keyOf(name)), properties);
 		LockInspection inspection = scanner.inspection(LockInspection.class);
 		return new LocksEndpoint(lockManager.engine(), () -> times.of(inspection.times()));
 	}

@@ -12,8 +12,8 @@ import javax.sql.DataSource;
 import io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
-import io.quorumlock.spring.autoconfigure.store.Store;
 import io.quorumlock.spring.autoconfigure.store.StoreChoice;
+import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import io.quorumlock.spring.boot.BeanNames;
@@ -96,7 +96,7 @@ final class FixedSettings {
 			return effects;
 		}
 		boolean hasStore = BeanNames.hasLocal(this.beans, ConnectedNodes.class)
-				&& BeanNames.hasLocal(this.beans, Store.class);
+				&& BeanNames.hasLocal(this.beans, StoreConnector.class);
 		if (hasStore) {
 			effects.put(NODES, StoreTypes.describe(stores));
 		}

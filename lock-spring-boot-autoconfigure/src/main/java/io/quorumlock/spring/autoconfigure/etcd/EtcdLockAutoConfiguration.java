@@ -5,7 +5,7 @@ import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.ConditionalOnStore;
-import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -30,8 +30,8 @@ import org.springframework.util.ClassUtils;
 public final class EtcdLockAutoConfiguration {
 
 	@Bean
-	Store lockEtcdNodes(ConfigurableListableBeanFactory beans, LockProperties properties, EtcdLockProperties etcd,
-			ObjectProvider<SslBundles> bundles, LockSettings settings) {
+	StoreConnector lockEtcdNodes(ConfigurableListableBeanFactory beans, LockProperties properties,
+			EtcdLockProperties etcd, ObjectProvider<SslBundles> bundles, LockSettings settings) {
 		if (!ClassUtils.isPresent(EtcdStoreType.MODULE, beans.getBeanClassLoader())) {
 			throw new EtcdStoreType().missing();
 		}

@@ -16,8 +16,8 @@ import io.quorumlock.etcd.EtcdSettings;
 import io.quorumlock.etcd.client.EtcdRecords;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
-import io.quorumlock.spring.autoconfigure.records.RecordNodes;
-import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.records.RecordStoreConnector;
+import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -37,11 +37,11 @@ final class EtcdNodes {
 	private EtcdNodes() {
 	}
 
-	static Store of(List<StoreTypes.Entry> entries, EtcdLockProperties properties, @Nullable SslBundles bundles,
-			LockSettings settings) {
-		EtcdSettings etcd = settings(entries, properties, bundles, RecordNodes.timeout(settings));
+	static StoreConnector of(List<StoreTypes.Entry> entries, EtcdLockProperties properties,
+			@Nullable SslBundles bundles, LockSettings settings) {
+		EtcdSettings etcd = settings(entries, properties, bundles, RecordStoreConnector.timeout(settings));
 		String members = etcd.members().stream().map(URI::getAuthority).collect(Collectors.joining(","));
-		return new RecordNodes(Map.of(EtcdStoreType.NAME, new EtcdRecords(etcd)), settings,
+		return new RecordStoreConnector(Map.of(EtcdStoreType.NAME, new EtcdRecords(etcd)), settings,
 				". The keys begin with '" + etcd.prefix() + "' on " + members);
 	}
 

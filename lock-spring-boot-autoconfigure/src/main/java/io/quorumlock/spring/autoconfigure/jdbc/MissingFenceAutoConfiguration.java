@@ -69,7 +69,7 @@ public final class MissingFenceAutoConfiguration {
 		else if (wanted && BeanNames.has(beans, REACTIVE)) {
 			// Nobody has to act unless a reactive transaction is known to run under a
 			// lock
-			Level level = new UnfencedMethods(beans).unfenceable().isEmpty() ? Level.INFO : Level.WARN;
+			Level level = new UnfencedMethodFinder(beans).unfenceable().isEmpty() ? Level.INFO : Level.WARN;
 			logger.atLevel(level)
 				.log("'lock.fence-transactions' is true, but it applies only to transactions of JDBC and JPA, "
 						+ "and of MongoTransactionManager. Reactive transactions are not fenced, "
@@ -79,7 +79,7 @@ public final class MissingFenceAutoConfiguration {
 
 	/** Warns of unfenced methods, and returns whether it has recommended the property. */
 	private static boolean reportMethods(ConfigurableListableBeanFactory beans) {
-		UnfencedMethods methods = new UnfencedMethods(beans);
+		UnfencedMethodFinder methods = new UnfencedMethodFinder(beans);
 		String accept = beans.containsBean("lockTransactionFence")
 				? "Setting 'lock.fence-transactions' to false ends this warning, but turns off fencing for JDBC too"
 				: "To accept that they are not fenced, set 'lock.fence-transactions' to false";

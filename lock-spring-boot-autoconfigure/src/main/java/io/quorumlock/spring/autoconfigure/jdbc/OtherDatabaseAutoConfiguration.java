@@ -7,7 +7,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.node.JdbcLeaseNode;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
-import io.quorumlock.spring.autoconfigure.store.OtherStore;
+import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
 import io.quorumlock.spring.boot.OptionalLibrary;
 import org.jspecify.annotations.Nullable;
 
@@ -34,11 +34,11 @@ import org.springframework.util.ClassUtils;
 public final class OtherDatabaseAutoConfiguration {
 
 	@Bean
-	OtherStore.Finder lockOtherDatabases(ConfigurableListableBeanFactory beans, ObjectProvider<DatabaseNode> node,
+	UnusedStoreProbe.Finder lockOtherDatabases(ConfigurableListableBeanFactory beans, ObjectProvider<DatabaseNode> node,
 			JdbcLockProperties properties) {
 		return () -> {
 			DatabaseNode database = node.getIfAvailable();
-			List<OtherStore> found = new ArrayList<>();
+			List<UnusedStoreProbe> found = new ArrayList<>();
 			if (OptionalLibrary.SPRING_JDBC.isPresent(beans.getBeanClassLoader())) {
 				found.addAll(ofDataSources(beans, database, properties));
 			}
@@ -47,14 +47,14 @@ public final class OtherDatabaseAutoConfiguration {
 		};
 	}
 
-	private static List<OtherStore> ofDataSources(ConfigurableListableBeanFactory beans,
+	private static List<UnusedStoreProbe> ofDataSources(ConfigurableListableBeanFactory beans,
 			@Nullable DatabaseNode database, JdbcLockProperties properties) {
-		DataSource voting = (database instanceof ApplicationDatabase own) ? own.dataSource() : null;
-		return OtherStore.beans(beans, DataSource.class)
+		DataSource voting = (database instanceof DataSourceStore own) ? own.dataSource() : null;
+		return UnusedStoreProbe.beans(beans, DataSource.class)
 			.entrySet()
 			.stream()
 			.filter((bean) -> !bean.getValue().equals(voting))
-			.<OtherStore>map((bean) -> new OtherDatabase(bean.getKey(), bean.getValue(),
+			.<UnusedStoreProbe>map((bean) -> new UnusedDatabaseProbe(bean.getKey(), bean.getValue(),
 					DatabaseSettings.prefix(properties), database != null))
 			.toList();
 	}
@@ -64,15 +64,15 @@ public final class OtherDatabaseAutoConfiguration {
 	 * {@code lock.jdbc.url}, or the R2DBC database. A database that cannot be reached
 	 * through JDBC is skipped, because it cannot have kept locks either.
 	 */
-	private static List<OtherStore> byUrl(ConfigurableListableBeanFactory beans, @Nullable DatabaseNode database,
+	private static List<UnusedStoreProbe> byUrl(ConfigurableListableBeanFactory beans, @Nullable DatabaseNode database,
 			JdbcLockProperties properties) {
 		JdbcUrl configured = JdbcUrl.of(properties);
-		if (database instanceof UrlDatabase && configured == null) {
+		if (database instanceof JdbcUrlStore && configured == null) {
 			return List.of();
 		}
 		JdbcUrl other = (configured != null && database == null) ? configured : r2dbc(beans);
 		DataSource dataSource = (other != null) ? DriverDataSource.find(other, beans.getBeanClassLoader()) : null;
-		return (dataSource != null) ? List.of(new OtherDatabase(String.valueOf(other), dataSource,
+		return (dataSource != null) ? List.of(new UnusedDatabaseProbe(String.valueOf(other), dataSource,
 				DatabaseSettings.prefix(properties), database != null)) : List.of();
 	}
 

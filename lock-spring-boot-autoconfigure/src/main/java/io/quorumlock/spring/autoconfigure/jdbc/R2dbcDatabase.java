@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.store.OtherStore;
+import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryOptions;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ final class R2dbcDatabase {
 	 * such database or its options cannot be translated.
 	 */
 	static @Nullable JdbcUrl find(ConfigurableListableBeanFactory beans) {
-		if (OtherStore.beans(beans, ConnectionFactory.class).isEmpty()) {
+		if (UnusedStoreProbe.beans(beans, ConnectionFactory.class).isEmpty()) {
 			// A lazy bean is not created merely to look at its database
 			return null;
 		}

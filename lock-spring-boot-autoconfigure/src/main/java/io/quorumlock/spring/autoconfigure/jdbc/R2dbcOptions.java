@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.store.MissingStore;
+import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +66,7 @@ final class R2dbcOptions {
 			default -> throw InvalidLockPropertyException.notSet("lock.nodes",
 					"the only store of the application is an R2DBC database with the driver '" + driver
 							+ "', on which locks do not work",
-					MissingStore.advice());
+					NoStorePolicy.advice());
 		};
 		this.left.keySet().removeAll(IRRELEVANT);
 		if (!this.left.isEmpty()) {

@@ -13,7 +13,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
-import io.quorumlock.spring.datasource.WrapperRefusal;
+import io.quorumlock.spring.datasource.UnsupportedDataSourceDetector;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.spring.transaction.TransactionFence;
@@ -65,7 +65,7 @@ public final class TransactionFenceAutoConfiguration {
 		SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("lock-fence-");
 		DataSource only = (properties.fenceTransactions() != null) ? null
 				: ofTransactions(new DataSourceBeans(beans).ofLocks());
-		return new TransactionFence(new Fence(jdbc.tablePrefix()), only, new StoreDatabase(store),
+		return new TransactionFence(new Fence(jdbc.tablePrefix()), only, new ApplicationLockTableLocator(store),
 				(lock) -> manager.getObject().engine().settings().fullNames(lock), SystemTimeSource.unlessDefined(time),
 				(task) -> manager.getObject()
 					.engine()
@@ -110,7 +110,7 @@ public final class TransactionFenceAutoConfiguration {
 			logger.warn("Transactions under a lock are rolled back, because {}", ex.getMessage());
 		}
 		catch (SQLException ex) {
-			String refusal = WrapperRefusal.reasonOf(ex);
+			String refusal = UnsupportedDataSourceDetector.reasonOf(ex);
 			if (refusal != null) {
 				logger.warn("Transactions under a lock cannot be fenced, because {}. {}", refusal, WITHOUT_FENCE);
 				return;
@@ -126,7 +126,7 @@ public final class TransactionFenceAutoConfiguration {
 					+ "needs a tenant. Each of its databases has to have the table");
 		}
 		catch (RuntimeException ex) {
-			String refusal = WrapperRefusal.reasonOf(ex);
+			String refusal = UnsupportedDataSourceDetector.reasonOf(ex);
 			throw (refusal != null)
 					? new InvalidLockPropertyException("lock.fence-transactions", true, refusal, WITHOUT_FENCE) : ex;
 		}

@@ -6,7 +6,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.store.NoStore;
-import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -32,8 +32,8 @@ import org.springframework.context.annotation.Lazy;
 public final class MongoLockAutoConfiguration {
 
 	@Bean
-	Store lockMongoNodes(ConfigurableListableBeanFactory beans, LockProperties properties, MongoLockProperties mongo,
-			LockSettings settings) {
+	StoreConnector lockMongoNodes(ConfigurableListableBeanFactory beans, LockProperties properties,
+			MongoLockProperties mongo, LockSettings settings) {
 		ClassLoader loader = beans.getBeanClassLoader();
 		NoStore none = MongoStoreType.ifClassIsMissing(loader, properties.nodes() != null);
 		if (none != null) {

@@ -11,8 +11,8 @@ import io.quorumlock.mongodb.store.MongoRecords;
 import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
-import io.quorumlock.spring.autoconfigure.records.RecordNodes;
-import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.records.RecordStoreConnector;
+import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +40,7 @@ final class MongoNodes {
 	 * Returns the nodes for the given entries of {@code lock.nodes}, or the node for the
 	 * application's MongoDB if there are no entries.
 	 */
-	static Store of(List<StoreTypes.Entry> entries, ConfigurableListableBeanFactory beans,
+	static StoreConnector of(List<StoreTypes.Entry> entries, ConfigurableListableBeanFactory beans,
 			MongoLockProperties properties, LockSettings settings) {
 		MongoNodes nodes = new MongoNodes(properties, settings);
 		if (entries.isEmpty()) {
@@ -54,7 +54,7 @@ final class MongoNodes {
 				nodes.addUri(entry);
 			}
 		}
-		return new RecordNodes(nodes.stores, settings, nodes.remarks.toString());
+		return new RecordStoreConnector(nodes.stores, settings, nodes.remarks.toString());
 	}
 
 	private void addOwn(String property, ConfigurableListableBeanFactory beans) {
@@ -109,7 +109,7 @@ final class MongoNodes {
 					"MongoDB reserves names that contain '$' or begin with 'system.'",
 					"Write a name such as 'lock_records'");
 		}
-		Duration timeout = RecordNodes.timeout(settings);
+		Duration timeout = RecordStoreConnector.timeout(settings);
 		try {
 			return new MongoRecords(client, database, collection, timeout);
 		}

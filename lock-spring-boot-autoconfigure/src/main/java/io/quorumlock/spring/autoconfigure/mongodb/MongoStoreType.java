@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
-import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.autoconfigure.store.NoStore;
+import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ final class MongoStoreType implements StoreType {
 	public Optional<StoreReason> reason(ConfigurableListableBeanFactory beans, Environment environment) {
 		boolean hasMongo = Stream.of(MongoBean.values()).anyMatch((bean) -> !bean.names(beans).isEmpty());
 		return (hasMongo && !Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)
-				&& !MissingStore.isTolerated(beans)) ? Optional.of(StoreReason.MONGODB) : Optional.empty();
+				&& !NoStorePolicy.isTolerated(beans)) ? Optional.of(StoreReason.MONGODB) : Optional.empty();
 	}
 
 	/**

@@ -5,7 +5,7 @@ import java.util.List;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
-import io.quorumlock.spring.autoconfigure.store.OtherStore;
+import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 
@@ -31,14 +31,14 @@ import org.springframework.context.annotation.Lazy;
 public final class OtherMongoAutoConfiguration {
 
 	@Bean
-	OtherStore.Finder lockOtherMongo(ConfigurableListableBeanFactory beans, LockProperties properties,
+	UnusedStoreProbe.Finder lockOtherMongo(ConfigurableListableBeanFactory beans, LockProperties properties,
 			MongoLockProperties mongo, ObjectProvider<LockSettings> settings, ObjectProvider<TimeSource> time) {
 		return () -> {
 			List<String> nodes = properties.nodes();
 			boolean votes = (nodes != null) ? nodes.contains(MongoStoreType.NAME)
 					: beans.containsLocalBean(new MongoStoreType().beanName());
 			return votes ? List.of()
-					: OtherMongo.find(beans, mongo, settings.getObject(), SystemTimeSource.unlessDefined(time));
+					: UnusedMongoProbe.find(beans, mongo, settings.getObject(), SystemTimeSource.unlessDefined(time));
 		};
 	}
 

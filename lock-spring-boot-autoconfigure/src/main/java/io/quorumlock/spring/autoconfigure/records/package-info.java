@@ -1,6 +1,6 @@
 /**
  * What the auto-configurations for MongoDB and etcd share. Begin with
- * {@code RecordNodes}. Internal: may change in any version.
+ * {@code RecordStoreConnector}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.records;

@@ -2,7 +2,7 @@ package io.quorumlock.spring.autoconfigure.redis;
 
 import io.quorumlock.redis.client.RedisNodes;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
-import io.quorumlock.spring.autoconfigure.store.OtherStore;
+import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -22,11 +22,11 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 public final class OtherRedisAutoConfiguration {
 
 	@Bean
-	OtherStore.Finder lockOtherRedisServers(ConfigurableListableBeanFactory beans) {
-		return () -> OtherStore.beans(beans, RedisConnectionFactory.class)
+	UnusedStoreProbe.Finder lockOtherRedisServers(ConfigurableListableBeanFactory beans) {
+		return () -> UnusedStoreProbe.beans(beans, RedisConnectionFactory.class)
 			.entrySet()
 			.stream()
-			.<OtherStore>map((bean) -> new OtherRedis(bean.getKey(), bean.getValue()))
+			.<UnusedStoreProbe>map((bean) -> new UnusedRedisProbe(bean.getKey(), bean.getValue()))
 			.toList();
 	}
 

@@ -10,11 +10,11 @@ import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.ConditionalOnStore;
-import io.quorumlock.spring.autoconfigure.store.MissingStore;
 import io.quorumlock.spring.autoconfigure.store.NoStore;
-import io.quorumlock.spring.autoconfigure.store.Store;
+import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
+import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.boot.MovedType;
-import io.quorumlock.spring.time.LockCallbacks;
+import io.quorumlock.spring.time.CallbackThreads;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -61,13 +61,13 @@ public final class RedisLockAutoConfiguration {
 	}
 
 	@Bean
-	Store lockRedisNodes(LockConnectionDetails details, RedisLockProperties redis, LockSettings settings,
-			LockCallbacks callbacks, ObjectProvider<LockCredentialsProvider> credentials) {
+	StoreConnector lockRedisNodes(LockConnectionDetails details, RedisLockProperties redis, LockSettings settings,
+			CallbackThreads callbacks, ObjectProvider<LockCredentialsProvider> credentials) {
 		if (details == NO_SERVERS) {
-			return NoStore.notFound(false, MissingStore.advice());
+			return NoStore.notFound(false, NoStorePolicy.advice());
 		}
 		LockCredentialsProvider provider = credentials.getIfAvailable();
-		return new RedisLeaseNodes(details, redis, settings,
+		return new RedisStoreConnector(details, redis, settings,
 				(provider != null) ? new NodeCredentials(provider, callbacks.executor()) : null);
 	}
 

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.RegisteredInstance;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
@@ -48,9 +48,9 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	private final Map<String, StoreType> types = new HashMap<>();
 
 	/** The connections, the most recent first. */
-	private final Deque<Store.Connection> connections = new ArrayDeque<>();
+	private final Deque<StoreConnector.Connection> connections = new ArrayDeque<>();
 
-	private final List<Store> stores;
+	private final List<StoreConnector> stores;
 
 	private final QuorumSettings settings;
 
@@ -62,14 +62,14 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	private @Nullable Supplier<RuntimeException> refusal;
 
-	private ConnectedNodes(List<Store> stores, Supplier<Stream<OtherStore.Finder>> others, LockProperties properties,
-			LockSettings settings, Ticker ticker) {
-		int votes = stores.stream().mapToInt(Store::votes).sum();
-		boolean isStarted = stores.stream().anyMatch(Store::isStartedForApplication);
+	private ConnectedNodes(List<StoreConnector> stores, Supplier<Stream<UnusedStoreProbe.Finder>> others,
+			LockProperties properties, LockSettings settings, Ticker ticker) {
+		int votes = stores.stream().mapToInt(StoreConnector::votes).sum();
+		boolean isStarted = stores.stream().anyMatch(StoreConnector::isStartedForApplication);
 		this.stores = stores;
 		this.settings = settings.quorum(votes, isStarted);
 		this.maxClockSkew = settings.maxClockSkew();
-		Member member = settings.member(this.settings);
+		RegisteredLockManager member = settings.member(this.settings);
 		NodeSetGuardSettings guard = stores.get(0).guardSettings(member, settings.refusesConflicts());
 		if (votes > 1) {
 			guard = NodeSetGuardSettings.of(member, guard.format(), this.settings.quorum(),
@@ -81,8 +81,8 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	}
 
 	/**
-	 * Connects to the {@link Store} beans, logs where the locks are kept, and checks
-	 * whether the store can be used. Depending on the problem and on
+	 * Connects to the {@link StoreConnector} beans, logs where the locks are kept, and
+	 * checks whether the store can be used. Depending on the problem and on
 	 * {@code lock.startup-check}, an unusable store is reported with a warning, or the
 	 * nodes are closed and an exception is thrown.
 	 */
@@ -91,27 +91,27 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		StoreTypes known = StoreTypes.load(beans.getBeanClassLoader());
 		StoreChoice choice = StoreChoice.inEffect(beans, environment);
 		if (choice.stores().isEmpty()) {
-			NoStore none = NoStore.notFound(properties.nodes() != null, MissingStore.advice(beans, environment));
+			NoStore none = NoStore.notFound(properties.nodes() != null, NoStorePolicy.advice(beans, environment));
 			return withoutStore(none, properties, settings, ticker);
 		}
 		for (StoreType type : known.listed(properties.nodes())) {
 			if (choice.stores().stream().noneMatch(type.getClass()::isInstance)) {
-				throw MissingStore.failure(type, known, properties.nodes());
+				throw NoStorePolicy.failure(type, known, properties.nodes());
 			}
 		}
-		Map<Store, StoreType> types = new LinkedHashMap<>();
-		choice.stores().forEach((type) -> types.put(beans.getBean(type.beanName(), Store.class), type));
-		List<Store> stores = types.keySet().stream().sorted(AnnotationAwareOrderComparator.INSTANCE).toList();
-		for (Store store : stores) {
+		Map<StoreConnector, StoreType> types = new LinkedHashMap<>();
+		choice.stores().forEach((type) -> types.put(beans.getBean(type.beanName(), StoreConnector.class), type));
+		List<StoreConnector> stores = types.keySet().stream().sorted(AnnotationAwareOrderComparator.INSTANCE).toList();
+		for (StoreConnector store : stores) {
 			if (store instanceof NoStore none) {
 				return withoutStore(none, properties, settings, ticker);
 			}
 		}
-		ConnectedNodes nodes = new ConnectedNodes(stores, beans.getBeanProvider(OtherStore.Finder.class)::stream,
+		ConnectedNodes nodes = new ConnectedNodes(stores, beans.getBeanProvider(UnusedStoreProbe.Finder.class)::stream,
 				properties, settings, ticker);
 		try {
 			stores.forEach((store) -> nodes.add(store, Objects.requireNonNull(types.get(store))));
-			if (nodes.unsupported().isEmpty() && stores.stream().allMatch(Store::mayBeShared)) {
+			if (nodes.unsupported().isEmpty() && stores.stream().allMatch(StoreConnector::mayBeShared)) {
 				settings.warnIfUnnamed();
 			}
 			nodes.check(properties.startupCheck(), known, choice);
@@ -135,8 +135,8 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		return nodes;
 	}
 
-	private void add(Store store, StoreType type) {
-		Store.Connection connection = store.connect(this.context);
+	private void add(StoreConnector store, StoreType type) {
+		StoreConnector.Connection connection = store.connect(this.context);
 		this.connections.push(connection);
 		this.nodes.addAll(connection.nodes());
 		connection.nodes().forEach((node) -> this.types.put(node.name(), type));
@@ -145,7 +145,9 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	private void check(StartupCheck mode, StoreTypes known, StoreChoice choice) {
 		StoreReason reason = this.stores.get(0).reason(choice);
 		String names = this.nodes.stream().map(LeaseNode::name).collect(Collectors.joining(", "));
-		String remarks = this.connections.stream().map(Store.Connection::remarks).collect(Collectors.joining());
+		String remarks = this.connections.stream()
+			.map(StoreConnector.Connection::remarks)
+			.collect(Collectors.joining());
 		logger.info("Locks: {}, because {}{}. Namespace: {}. Instance: {}", names, reason.text(), remarks,
 				this.settings.namespace(), this.settings.instanceId());
 		if (reason.isImplicit()) {
@@ -167,7 +169,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
 	/** Returns what a failover may do to locks, or {@code null} if no store says so. */
 	public @Nullable String failover() {
-		return this.stores.stream().map(Store::failover).filter(Objects::nonNull).findFirst().orElse(null);
+		return this.stores.stream().map(StoreConnector::failover).filter(Objects::nonNull).findFirst().orElse(null);
 	}
 
 	/**

@@ -8,7 +8,7 @@ import io.quorumlock.time.Timers;
 
 /**
  * The nodes on which the lock manager is built. The auto-configuration defines this bean
- * from the {@link Store} beans, unless the application defines one.
+ * from the {@link StoreConnector} beans, unless the application defines one.
  */
 public interface LeaseNodes {
 

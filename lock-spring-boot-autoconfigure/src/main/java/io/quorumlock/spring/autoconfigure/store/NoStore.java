@@ -11,7 +11,7 @@ import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyExceptio
  *
  * @see NoStoreCheck
  */
-public class NoStore implements Store {
+public class NoStore implements StoreConnector {
 
 	private final InvalidLockPropertyException failure;
 
@@ -28,7 +28,7 @@ public class NoStore implements Store {
 	 * @param isListed whether {@code lock.nodes} is set
 	 */
 	public static NoStore notFound(boolean isListed, String advice) {
-		return new NoStore(MissingStore.failure(isListed, advice));
+		return new NoStore(NoStorePolicy.failure(isListed, advice));
 	}
 
 	InvalidLockPropertyException failure() {

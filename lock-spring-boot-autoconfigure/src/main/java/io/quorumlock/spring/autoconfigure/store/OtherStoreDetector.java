@@ -11,10 +11,10 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.github.resilience4j.core.IntervalFunction;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.nodeset.NodeSetConflict;
@@ -37,11 +37,11 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * lock properties, for example when a release adds Spring Data Redis and the library
  * therefore chooses Redis instead of the database.
  * <p>
- * The detector searches each {@link OtherStore} for registered instances, and reports
- * them to the {@link NodeSetGuard}, which decides whether this instance may take locks.
- * The constructor runs the first search, so that a conflict can stop the startup. The
- * search is then repeated until shutdown, because an instance that starts later may have
- * no connection to this instance's store, and so cannot notice the conflict itself.
+ * The detector searches each {@link UnusedStoreProbe} for registered instances, and
+ * reports them to the {@link NodeSetGuard}, which decides whether this instance may take
+ * locks. The constructor runs the first search, so that a conflict can stop the startup.
+ * The search is then repeated until shutdown, because an instance that starts later may
+ * have no connection to this instance's store, and so cannot notice the conflict itself.
  * <p>
  * Each store is searched on its own thread. The guard reads the results from the volatile
  * field {@code seen}, and compares them on the engine's thread.
@@ -77,12 +77,12 @@ public final class OtherStoreDetector implements AutoCloseable {
 
 	private final boolean isNamed;
 
-	private final Member member;
+	private final RegisteredLockManager member;
 
 	private final Ticker ticker;
 
 	/** Runs the first search, and waits for it for at most {@link #TIMEOUT}. */
-	OtherStoreDetector(Stream<OtherStore.Finder> finders, LockProperties properties, LockSettings settings,
+	OtherStoreDetector(Stream<UnusedStoreProbe.Finder> finders, LockProperties properties, LockSettings settings,
 			QuorumSettings quorum, Ticker ticker) {
 		this.properties = properties;
 		this.ticker = ticker;
@@ -142,7 +142,7 @@ public final class OtherStoreDetector implements AutoCloseable {
 	}
 
 	private static boolean isHidden(PeerNodeSet peer) {
-		return peer.instance().equals(OtherStore.HIDDEN);
+		return peer.instance().equals(UnusedStoreProbe.HIDDEN);
 	}
 
 	/** Starts the repeated search. Called once the nodes are connected. */
@@ -161,7 +161,7 @@ public final class OtherStoreDetector implements AutoCloseable {
 	/** A store that is polled. Each has its own thread, because a store may hang. */
 	private final class PolledStore {
 
-		private final OtherStore store;
+		private final UnusedStoreProbe store;
 
 		private final ScheduledThreadPoolExecutor thread;
 
@@ -184,7 +184,7 @@ public final class OtherStoreDetector implements AutoCloseable {
 
 		private long missingSince;
 
-		PolledStore(OtherStore store) {
+		PolledStore(UnusedStoreProbe store) {
 			CustomizableThreadFactory threads = new CustomizableThreadFactory("lock-stores-");
 			threads.setDaemon(true);
 			this.store = store;

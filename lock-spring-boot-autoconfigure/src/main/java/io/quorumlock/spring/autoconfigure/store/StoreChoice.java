@@ -10,7 +10,7 @@ import org.springframework.core.env.Environment;
  * The stores that keep the locks, and the reason why they were chosen.
  * <p>
  * The conditions {@linkplain #choose choose} among all types, and so decide which
- * {@link Store} beans are defined. No store can be added after that, but
+ * {@link StoreConnector} beans are defined. No store can be added after that, but
  * {@code lock.nodes} can still change, for example in a test or after a build ahead of
  * time. Everything that runs later therefore asks for the choice that is
  * {@linkplain #inEffect in effect}.

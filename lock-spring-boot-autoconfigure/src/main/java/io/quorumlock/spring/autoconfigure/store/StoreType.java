@@ -17,7 +17,8 @@ import org.springframework.core.env.Environment;
  * Describes a kind of store: how users name it, when it is chosen, and what to advise if
  * it cannot be used. Types are listed in {@code META-INF/spring.factories}, because
  * conditions need them before there is any bean. A type must therefore be usable without
- * the store's module and driver. The {@link Store} bean of the type does the connecting.
+ * the store's module and driver. The {@link StoreConnector} bean of the type does the
+ * connecting.
  */
 public interface StoreType {
 
@@ -30,8 +31,8 @@ public interface StoreType {
 	}
 
 	/**
-	 * Returns the name of the {@link Store} bean. The bean exists if the application uses
-	 * this type.
+	 * Returns the name of the {@link StoreConnector} bean. The bean exists if the
+	 * application uses this type.
 	 */
 	String beanName();
 

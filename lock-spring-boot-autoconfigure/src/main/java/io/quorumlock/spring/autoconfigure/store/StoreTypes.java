@@ -88,7 +88,7 @@ public final class StoreTypes {
 		return this.fallback;
 	}
 
-	/** Returns the types whose {@link Store} beans are defined. */
+	/** Returns the types whose {@link StoreConnector} beans are defined. */
 	List<StoreType> defined(ConfigurableListableBeanFactory beans) {
 		return this.all.stream().filter((type) -> beans.containsLocalBean(type.beanName())).toList();
 	}

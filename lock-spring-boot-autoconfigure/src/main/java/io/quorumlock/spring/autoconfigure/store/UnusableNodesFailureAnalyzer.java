@@ -40,7 +40,7 @@ class UnusableNodesFailureAnalyzer extends AbstractFailureAnalyzer<UnusableNodes
 					+ "servers, 'lock.node-set-conflict=warn' accepts that both may hold the same lock";
 			case CLOCK -> "Correct the clock of this machine or of the server, or raise 'lock.max-clock-skew' on "
 					+ "all instances";
-			case UNSUPPORTED -> MissingStore.advice();
+			case UNSUPPORTED -> NoStorePolicy.advice();
 			default -> "Look for the cause in the logs of the application and of the server";
 		};
 	}

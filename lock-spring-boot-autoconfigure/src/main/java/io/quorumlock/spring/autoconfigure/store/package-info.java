@@ -1,7 +1,7 @@
 /**
  * Chooses the stores, connects to them and checks them when the application starts. Begin
  * with {@code StoreChoice}. Each kind of store joins through {@code StoreType} and
- * {@code Store}. Internal: may change in any version.
+ * {@code StoreConnector}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.store;

@@ -24,7 +24,7 @@ import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.Fallback;
-import io.quorumlock.spring.method.call.LossReaction;
+import io.quorumlock.spring.method.call.OnLeaseLostReader;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.method.call.SkippedResult;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
@@ -188,8 +188,8 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 
 	@SuppressWarnings("deprecation")
 	private static OnLeaseLost onLeaseLost(DistributedLock annotation, ReturnStyle style, Mistakes mistakes) {
-		OnLeaseLost onLeaseLost = LossReaction.of(annotation, annotation.onLeaseLost(), "onLost", annotation.onLost(),
-				mistakes::add);
+		OnLeaseLost onLeaseLost = OnLeaseLostReader.of(annotation, annotation.onLeaseLost(), "onLost",
+				annotation.onLost(), mistakes::add);
 		if (onLeaseLost == OnLeaseLost.CANCEL && style == ReturnStyle.DIRECT) {
 			mistakes.add("onLeaseLost = CANCEL has nothing to cancel, as the method returns its plain result",
 					"Use onLeaseLost = INTERRUPT, or return a CompletableFuture, Mono or Flux");

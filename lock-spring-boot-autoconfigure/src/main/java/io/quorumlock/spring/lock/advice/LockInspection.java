@@ -18,11 +18,11 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.OnContention;
 import io.quorumlock.annotation.OnUnavailable;
 import io.quorumlock.quorum.engine.LockPolicy;
-import io.quorumlock.spring.method.BeanMethods;
+import io.quorumlock.spring.method.BeanFactoryMethodCheck;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
-import io.quorumlock.spring.method.ProxyReach;
+import io.quorumlock.spring.method.ProxyInterceptionCheck;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
@@ -66,8 +66,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	 * @param coordinator the coordinator of jobs, or {@code null} in observe mode, where
 	 * scheduled methods run on every instance
 	 */
-	public LockInspection(LockDefinitionReader reader, ProxyReach proxies, Manager manager, LockPolicy policy,
-			@Nullable JobCoordinator coordinator) {
+	public LockInspection(LockDefinitionReader reader, ProxyInterceptionCheck proxies, Manager manager,
+			LockPolicy policy, @Nullable JobCoordinator coordinator) {
 		super(DistributedLock.class, reader, proxies);
 		this.manager = manager;
 		this.policy = policy;
@@ -172,7 +172,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 						+ "Collect the elements inside the method, and return a List", bean,
 						InvalidAnnotation.describe(type, method), method.getReturnType().getSimpleName());
 		}
-		if (BeanMethods.createsFunction(method)) {
+		if (BeanFactoryMethodCheck.createsFunction(method)) {
 			logger.atWarn()
 				.addKeyValue("bean", bean)
 				.log("{} is a @Bean method, so its @DistributedLock protects only the creation of the {}, which then "

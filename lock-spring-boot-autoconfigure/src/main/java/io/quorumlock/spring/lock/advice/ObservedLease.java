@@ -18,7 +18,7 @@ final class ObservedLease extends ForwardingLease {
 		super(lease);
 	}
 
-	static Lease of(Lease lease, BlockReports reports) {
+	static Lease of(Lease lease, WouldHaveBlockedReporter reports) {
 		lease.onLost(() -> reports.lost(lease.lock(), loss(lease)));
 		return new ObservedLease(lease);
 	}

@@ -1,7 +1,7 @@
 /**
  * The parts that are specific to {@link io.quorumlock.annotation.DistributedLock}:
  * reading the annotation, asking the lock manager, and observe mode. Begin with
- * {@link LockSourceResolver}. Internal: may change in any version.
+ * {@link LockLeaseSourceResolver}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.lock.advice;

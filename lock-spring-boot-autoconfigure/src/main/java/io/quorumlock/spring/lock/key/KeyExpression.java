@@ -83,7 +83,8 @@ public final class KeyExpression {
 			SpelExpression expression = new SpelExpressionParser(configuration).parseRaw(text);
 			KeyVariables known = new KeyVariables(type, method, annotated);
 			return new KeyExpression(InvalidAnnotation.describe(type, method), method, expression,
-					KeySyntax.check(expression.getAST(), known), KeySyntax.givesSeveral(expression.getAST(), known));
+					KeySyntaxCheck.check(expression.getAST(), known),
+					KeySyntaxCheck.givesSeveral(expression.getAST(), known));
 		}
 		catch (ParseException | IllegalStateException ex) {
 			throw new WrongKeyException("it is not a SpEL expression: " + ex.getMessage(),
@@ -147,8 +148,8 @@ public final class KeyExpression {
 
 	/**
 	 * Adds the canonical form of each key, which is the same on all instances (see
-	 * {@link KeyText}). The original keys stay, because instances of earlier versions
-	 * lock only those.
+	 * {@link KeyFormatter}). The original keys stay, because instances of earlier
+	 * versions lock only those.
 	 */
 	private LockName withCanonical(LockName lock, @Nullable Object value, MethodCall call) {
 		if (value instanceof Number || value instanceof UUID) {
@@ -163,7 +164,7 @@ public final class KeyExpression {
 	private String canonical(String text, @Nullable Object value, MethodCall call) {
 		// The expression may have joined arguments into one string, so the arguments are
 		// searched too
-		return KeyText.canonical(text,
+		return KeyFormatter.canonical(text,
 				() -> Stream
 					.concat(Stream.ofNullable(value),
 							this.variables.values().stream().map((position) -> call.arguments()[position]))
@@ -222,7 +223,7 @@ public final class KeyExpression {
 					+ ", but a key must be a single value: use one of its properties, or join it into one string",
 					null);
 		}
-		if (!KeyText.overrides(value.getClass(), "toString")) {
+		if (!KeyFormatter.overrides(value.getClass(), "toString")) {
 			throw refused(which + "is of type " + ClassUtils.getShortName(value.getClass())
 					+ ", which does not override toString(): use its id as the key", null);
 		}

@@ -8,9 +8,9 @@ import java.util.concurrent.CompletionStage;
 import io.quorumlock.Lease;
 import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.internal.LeaseScope;
-import io.quorumlock.internal.Reentry;
+import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
-import io.quorumlock.internal.StackReserve;
+import io.quorumlock.internal.StackSpaceCheck;
 import io.quorumlock.spring.observation.call.CallObservation;
 import io.quorumlock.spring.observation.call.CallObservations;
 import org.jspecify.annotations.Nullable;
@@ -22,10 +22,10 @@ import org.jspecify.annotations.Nullable;
  * A call takes these steps:
  * <ol>
  * <li>The call joins the leases with which the thread or its transaction already holds
- * any of its keys. This {@link Reentry} makes locks reentrant.
- * <li>If keys are missing, the call blocks in {@link LeaseSource#acquire()}, and offers
- * the new lease to the caller's transaction. If the lease is refused, the source decides
- * whether the call is skipped, uses a fallback or fails.
+ * any of its keys. This {@link ReentrantJoin} makes locks reentrant.
+ * <li>If keys are missing, the call blocks in {@link CallLeaseSource#acquire()}, and
+ * offers the new lease to the caller's transaction. If the lease is refused, the source
+ * decides whether the call is skipped, uses a fallback or fails.
  * <li>The call binds the lease to the thread, so that {@link Lease#current()} finds it,
  * and runs the method.
  * <li>The call checks that the lease is still held, and ends its {@link LeaseUse}. If the
@@ -46,7 +46,7 @@ final class BlockingCall {
 
 	private final CallObservations observations;
 
-	private final LeaseSource source;
+	private final CallLeaseSource source;
 
 	private final CallStyle style;
 
@@ -55,7 +55,8 @@ final class BlockingCall {
 	/** Whether this call has acquired a lease, instead of only joining one. */
 	private boolean acquired;
 
-	BlockingCall(AmbientTransaction transaction, CallObservations observations, LeaseSource source, MethodCall call) {
+	BlockingCall(AmbientTransaction transaction, CallObservations observations, CallLeaseSource source,
+			MethodCall call) {
 		this.transaction = transaction;
 		this.observations = observations;
 		this.source = source;
@@ -64,12 +65,12 @@ final class BlockingCall {
 	}
 
 	@Nullable Object run() throws Throwable {
-		StackReserve.toJoin();
+		StackSpaceCheck.toJoin();
 		SharedLease outer = LeaseScope.find(this.source.origin(), this.source.lock());
 		if (outer != null && outer.allows(this.source.access()) && outer.join()) {
 			return runUnder(new LeaseUse(outer, null, CallObservation.NONE), false);
 		}
-		Reentry reentry = reenter();
+		ReentrantJoin reentry = reenter();
 		if (reentry.isComplete()) {
 			return runUnder(new LeaseUse(reentry.lease(), null, CallObservation.NONE), false);
 		}
@@ -82,7 +83,7 @@ final class BlockingCall {
 	}
 
 	/** Joins the leases that the thread or its transactions hold for any of the keys. */
-	private Reentry reenter() {
+	private ReentrantJoin reenter() {
 		List<SharedLease> ofThread = LeaseScope.shared(true);
 		List<SharedLease> kept = this.transaction.kept();
 		if (kept.isEmpty()) {
@@ -90,7 +91,7 @@ final class BlockingCall {
 		}
 		List<SharedLease> held = new ArrayList<>(kept);
 		held.addAll(ofThread);
-		Reentry reentry = this.source.reenter(held);
+		ReentrantJoin reentry = this.source.reenter(held);
 		try {
 			for (SharedLease joined : reentry.joined()) {
 				if (!ofThread.contains(joined) && kept.contains(joined)) {
@@ -105,7 +106,7 @@ final class BlockingCall {
 		}
 	}
 
-	private @Nullable Object acquireAndRun(Reentry reentry) throws Throwable {
+	private @Nullable Object acquireAndRun(ReentrantJoin reentry) throws Throwable {
 		CallObservation observation = CallObservation.NONE;
 		Lease lease;
 		try {

@@ -99,7 +99,7 @@ final class CoroutineWork extends PublisherWork {
 	 * refusal.
 	 */
 	@Override
-	Publisher<Object> refused(LeaseSource source, MethodCall call, RuntimeException refusal) throws Throwable {
+	Publisher<Object> refused(CallLeaseSource source, MethodCall call, RuntimeException refusal) throws Throwable {
 		ThreadBinding binding = ThreadBinding.open(this.outer);
 		try (binding) {
 			return super.refused(source, call, refusal);

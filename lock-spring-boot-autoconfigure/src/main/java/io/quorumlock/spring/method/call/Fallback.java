@@ -58,9 +58,9 @@ public final class Fallback {
 							+ method.getReturnType().getSimpleName()));
 			return null;
 		}
-		if (KotlinResult.needsValue(method)
-				&& found.stream().map(Variant::method).anyMatch(KotlinResult::mayLackValue)) {
-			KotlinResult.warn(type, method, "fallbackMethod = \"" + name + "\"", REMEDY);
+		if (KotlinNullability.needsValue(method)
+				&& found.stream().map(Variant::method).anyMatch(KotlinNullability::mayLackValue)) {
+			KotlinNullability.warn(type, method, "fallbackMethod = \"" + name + "\"", REMEDY);
 		}
 		return new Fallback(found, method);
 	}
@@ -80,7 +80,7 @@ public final class Fallback {
 			return KotlinDetector.isSuspendingFunction(method);
 		}
 		if (KotlinDetector.isSuspendingFunction(method)) {
-			return ClassUtils.isAssignable(KotlinResult.declaredType(method), candidate.getReturnType());
+			return ClassUtils.isAssignable(KotlinNullability.declaredType(method), candidate.getReturnType());
 		}
 		return method.getReturnType().isAssignableFrom(candidate.getReturnType());
 	}
@@ -101,7 +101,7 @@ public final class Fallback {
 			.findFirst()
 			.orElseThrow(() -> refusal);
 		Object result = variant.call(call, refusal);
-		if (KotlinResult.needsValue(this.annotated)) {
+		if (KotlinNullability.needsValue(this.annotated)) {
 			if (result == null) {
 				throw noResult(refusal);
 			}
@@ -113,7 +113,7 @@ public final class Fallback {
 	}
 
 	private IllegalStateException noResult(RuntimeException refusal) {
-		IllegalStateException missing = KotlinResult.missing(this.annotated, "its fallback returned null", REMEDY);
+		IllegalStateException missing = KotlinNullability.missing(this.annotated, "its fallback returned null", REMEDY);
 		missing.initCause(refusal);
 		return missing;
 	}
@@ -173,7 +173,7 @@ public final class Fallback {
 			}
 			// A plain fallback stands in for a suspending function, whose caller expects
 			// a publisher
-			ReactiveAdapter flow = KotlinResult.isFlow(this.method)
+			ReactiveAdapter flow = KotlinNullability.isFlow(this.method)
 					? ReactiveAdapterRegistry.getSharedInstance().getAdapter(this.method.getReturnType()) : null;
 			return (flow != null) ? flow.toPublisher(result) : Mono.justOrEmpty(result);
 		}

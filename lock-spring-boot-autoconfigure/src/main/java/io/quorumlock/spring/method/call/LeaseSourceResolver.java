@@ -15,6 +15,6 @@ public interface LeaseSourceResolver<D> {
 	 * Returns the source for one call, or {@code null} to run the method as if it had no
 	 * annotation.
 	 */
-	@Nullable LeaseSource source(D definition, MethodCall call);
+	@Nullable CallLeaseSource source(D definition, MethodCall call);
 
 }

@@ -28,8 +28,8 @@ import org.springframework.util.function.SingletonSupplier;
  * <ol>
  * <li>The {@link AnnotationReader} turns the annotation into a definition, once per
  * method and target class.
- * <li>The {@link LeaseSourceResolver} chooses a {@link LeaseSource} for each call. The
- * source knows <em>what</em> to acquire.
+ * <li>The {@link LeaseSourceResolver} chooses a {@link CallLeaseSource} for each call.
+ * The source knows <em>what</em> to acquire.
  * <li>A {@link BlockingCall} or a {@link PublisherCall} knows <em>when</em> to acquire
  * and release it, which depends on the method's {@link ReturnStyle}.
  * </ol>
@@ -67,7 +67,7 @@ public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		MethodCall call = MethodCall.of(invocation);
-		LeaseSource source = this.sources.source(definition(call), call);
+		CallLeaseSource source = this.sources.source(definition(call), call);
 		if (source == null) {
 			return invocation.proceed();
 		}

@@ -7,7 +7,7 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.contextpropagation.ObservationThreadLocalAccessor;
 import io.quorumlock.Lease;
 import io.quorumlock.annotation.OnLeaseLost;
-import io.quorumlock.internal.Reentry;
+import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.observation.call.CallObservation;
 import io.quorumlock.spring.observation.call.CallObservations;
@@ -31,7 +31,7 @@ import org.springframework.core.ReactiveAdapterRegistry;
  * that takes these steps for each subscriber:
  * <ol>
  * <li>It joins the leases with which the subscriber already holds any of the keys. For
- * the missing keys, it calls {@link LeaseSource#acquireAsync()}.
+ * the missing keys, it calls {@link CallLeaseSource#acquireAsync()}.
  * <li>It checks the lease, calls the method, and subscribes to the method's publisher
  * with the lease in the Reactor context.
  * <li>When that publisher completes, it checks the lease again, so that a loss becomes an
@@ -56,7 +56,7 @@ final class PublisherCall {
 
 	private final CallObservations observations;
 
-	private final LeaseSource source;
+	private final CallLeaseSource source;
 
 	private final CallStyle style;
 
@@ -69,7 +69,8 @@ final class PublisherCall {
 	 */
 	private final @Nullable ReactiveAdapter adapter;
 
-	PublisherCall(AmbientTransaction transaction, CallObservations observations, LeaseSource source, MethodCall call) {
+	PublisherCall(AmbientTransaction transaction, CallObservations observations, CallLeaseSource source,
+			MethodCall call) {
 		this.transaction = transaction;
 		this.observations = observations;
 		this.source = source;
@@ -84,17 +85,17 @@ final class PublisherCall {
 	Object run() {
 		Flux<Object> leased = Flux.deferContextual(this::subscribed);
 		if (this.adapter == null) {
-			return KotlinResult.isFlow(this.call.method()) ? leased : leased.singleOrEmpty();
+			return KotlinNullability.isFlow(this.call.method()) ? leased : leased.singleOrEmpty();
 		}
 		return this.adapter.fromPublisher(this.adapter.isMultiValue() ? leased : leased.singleOrEmpty());
 	}
 
 	private Publisher<Object> subscribed(ContextView context) {
 		boolean isCoroutine = KotlinDetector.isSuspendingFunction(this.call.method())
-				|| KotlinResult.isFlow(this.call.method());
+				|| KotlinNullability.isFlow(this.call.method());
 		PublisherWork work = isCoroutine ? CoroutineWork.of(this.template, this.adapter, context)
 				: new PublisherWork(this.template, this.adapter, context);
-		Reentry reentry = this.source.reenter(work.held());
+		ReentrantJoin reentry = this.source.reenter(work.held());
 		if (reentry.isComplete()) {
 			return work.deliver(leased(work, new LeaseUse(reentry.lease(), null, CallObservation.NONE)));
 		}
@@ -107,7 +108,7 @@ final class PublisherCall {
 		}
 	}
 
-	private Flux<Object> acquire(PublisherWork work, Reentry reentry, ContextView context) {
+	private Flux<Object> acquire(PublisherWork work, ReentrantJoin reentry, ContextView context) {
 		Observation parent = context.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
 		CallObservation observation = this.observations.start(this.source::observation, parent);
 		return Mono.fromFuture(() -> this.source.remainder(reentry).acquireAsync().toCompletableFuture())
@@ -128,7 +129,8 @@ final class PublisherCall {
 			.flatMapMany((publisher) -> publisher);
 	}
 
-	private Publisher<Object> acquired(PublisherWork work, Reentry reentry, Lease lease, CallObservation observation) {
+	private Publisher<Object> acquired(PublisherWork work, ReentrantJoin reentry, Lease lease,
+			CallObservation observation) {
 		observation.acquired(lease);
 		return leased(work, new LeaseUse(reentry.with(this.source.share(lease)), null, observation));
 	}

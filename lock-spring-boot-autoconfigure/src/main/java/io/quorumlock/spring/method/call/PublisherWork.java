@@ -106,7 +106,7 @@ class PublisherWork {
 	/**
 	 * Returns the result of a call that does not run, which may be that of a fallback.
 	 */
-	Publisher<Object> refused(LeaseSource source, MethodCall call, RuntimeException refusal) throws Throwable {
+	Publisher<Object> refused(CallLeaseSource source, MethodCall call, RuntimeException refusal) throws Throwable {
 		return publisher(source.withoutLease(call, refusal));
 	}
 

@@ -47,14 +47,15 @@ public final class SkippedResult {
 	 */
 	static void requireNullable(Method method) {
 		if (lacksResult(method)) {
-			throw KotlinResult.missing(method, "the call was skipped",
+			throw KotlinNullability.missing(method, "the call was skipped",
 					"Make the return type nullable, or use THROW instead of SKIP, with a fallbackMethod if you "
 							+ "want a default result. For @LeaderOnly, onFollower = SKIP is the default");
 		}
 	}
 
 	private static boolean lacksResult(Method method) {
-		return KotlinResult.needsValue(method) && of(method.getReturnType()) == null && !KotlinResult.isFlow(method);
+		return KotlinNullability.needsValue(method) && of(method.getReturnType()) == null
+				&& !KotlinNullability.isFlow(method);
 	}
 
 	/**
@@ -69,8 +70,8 @@ public final class SkippedResult {
 					"Return the wrapper type or an Optional, or use " + attribute + " = THROW"));
 		}
 		else if (lacksResult(method)) {
-			KotlinResult.warn(type, method, attribute + " = SKIP", "Make the return type nullable, or use " + attribute
-					+ " = THROW, with a fallbackMethod if you want a default result");
+			KotlinNullability.warn(type, method, attribute + " = SKIP", "Make the return type nullable, or use "
+					+ attribute + " = THROW, with a fallbackMethod if you want a default result");
 		}
 	}
 

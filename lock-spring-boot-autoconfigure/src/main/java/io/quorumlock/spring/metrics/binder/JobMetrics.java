@@ -14,7 +14,7 @@ import io.quorumlock.spring.metrics.LockMeters.Tag;
 import io.quorumlock.spring.schedule.polling.JobListener;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
-import io.quorumlock.spring.schedule.stored.JobFailures;
+import io.quorumlock.spring.schedule.stored.JobFailureRule;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.time.Ticker;
 
@@ -63,7 +63,7 @@ public final class JobMetrics implements JobListener, SmartInitializingSingleton
 				? positiveMillis(Duration.between(status.paused().since(), this.ticker.now())) : 0);
 		Gauge
 			.builder(LockMeters.JOB_FAILURES.getName(), this.coordinator,
-					read(job, (status) -> JobFailures.of(status.runs()).size()))
+					read(job, (status) -> JobFailureRule.of(status.runs()).size()))
 			.tag(Tag.JOB.asString(), job)
 			.register(this.registry);
 		USUAL_OUTCOMES.forEach((outcome) -> timer(job, outcome));

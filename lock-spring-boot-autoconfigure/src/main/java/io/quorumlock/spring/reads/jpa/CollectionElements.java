@@ -27,7 +27,7 @@ import org.springframework.util.CollectionUtils;
 
 /** Lists and compares the elements of a collection, whatever its kind is. */
 @SuppressWarnings("removal")
-record CollectionElements(StoredValues values, CollectionPersister role, PersistentCollection<?> collection) {
+record CollectionElements(StoredValueComparator values, CollectionPersister role, PersistentCollection<?> collection) {
 
 	/**
 	 * Returns {@code false} if the elements decide where they belong, as with

@@ -2,7 +2,7 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 
 /**
  * Remembers that Hibernate lacks something that the refresh uses. The refresh then ends
@@ -23,7 +23,7 @@ final class HibernateLinkage {
 	/** Ends the refresh, and warns of the first failure. */
 	static void recordFailure(Throwable failure) {
 		if (broken.compareAndSet(false, true)) {
-			LibraryChange
+			IncompatibleLibraryWarning
 				.warn("Entities that Hibernate has read before a lock are no longer refreshed, so a locked method that "
 						+ "uses them may lose updates", failure.toString(), failure);
 		}

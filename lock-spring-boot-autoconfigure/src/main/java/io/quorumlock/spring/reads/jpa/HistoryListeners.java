@@ -210,7 +210,8 @@ final class HistoryListeners {
 		if (!collection.wasInitialized()) {
 			return;
 		}
-		CollectionElements elements = new CollectionElements(new StoredValues(session, null), role, collection);
+		CollectionElements elements = new CollectionElements(new StoredValueComparator(session, null), role,
+				collection);
 		Object snapshot = collection.getStoredSnapshot();
 		Set<EntityKey> had = (before && snapshot != null) ? elements.keys(elements.of(snapshot)) : Set.of();
 		Set<EntityKey> has = after ? elements.keys(elements.current()) : Set.of();

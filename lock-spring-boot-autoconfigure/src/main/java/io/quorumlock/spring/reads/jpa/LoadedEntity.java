@@ -41,7 +41,7 @@ final class LoadedEntity {
 	/** What the session takes for the row. A read-only entity has only its own values. */
 	private final Object[] loaded;
 
-	private final StoredValues values;
+	private final StoredValueComparator values;
 
 	/** The values in which the row differs from the loaded state. */
 	private final Map<EntityAttribute, @Nullable Object> differences = new LinkedHashMap<>();

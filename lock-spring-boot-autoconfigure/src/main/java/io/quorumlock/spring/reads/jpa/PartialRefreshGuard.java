@@ -1,6 +1,6 @@
 package io.quorumlock.spring.reads.jpa;
 
-import io.quorumlock.spring.boot.LibraryChange;
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import org.hibernate.SessionEventListener;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +44,7 @@ final class PartialRefreshGuard implements SessionEventListener, TransactionSync
 		this.refusal = new IllegalStateException(
 				"The persistence context cannot be saved, because the refresh of its entities for a lock has failed "
 						+ "halfway with this version of Hibernate: " + cause
-						+ ". Repeat the work with a new persistence context. " + LibraryChange.REMEDY,
+						+ ". Repeat the work with a new persistence context. " + IncompatibleLibraryWarning.REMEDY,
 				cause);
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
 			TransactionSynchronizationManager.registerSynchronization(this);

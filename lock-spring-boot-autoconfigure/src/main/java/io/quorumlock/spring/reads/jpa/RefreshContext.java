@@ -34,11 +34,11 @@ import org.springframework.orm.ObjectOptimisticLockingFailureException;
  * @param changes what other holders have changed of each entity, as far as it is known
  * @param hidden the entities whose rows a restriction hides from every query
  */
-record RefreshContext(SessionImplementor session, SessionHistory history, RowReader rows,
+record RefreshContext(SessionImplementor session, SessionHistory history, EntityColumnReader rows,
 		SessionCache.Findings findings, Map<EntityKey, Part> changes, Set<EntityKey> hidden,
 		PartialRefreshGuard guard) {
 
-	RefreshContext(SessionImplementor session, RowReader rows, SessionCache.Findings findings) {
+	RefreshContext(SessionImplementor session, EntityColumnReader rows, SessionCache.Findings findings) {
 		this(session, SessionHistory.of(session), rows, findings, new HashMap<>(), new HashSet<>(),
 				new PartialRefreshGuard(session));
 	}
@@ -47,8 +47,8 @@ record RefreshContext(SessionImplementor session, SessionHistory history, RowRea
 		return this.session.getPersistenceContextInternal();
 	}
 
-	StoredValues values(boolean written) {
-		return new StoredValues(this.session, written ? this.rows.tables() : null);
+	StoredValueComparator values(boolean written) {
+		return new StoredValueComparator(this.session, written ? this.rows.tables() : null);
 	}
 
 	@Nullable Map<EntityKey, List<Object[]>> read(RowQuery query, List<EntityKey> keys) {

@@ -14,7 +14,8 @@ import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What {@link RowReader} reads for a list of IDs. Each row begins with one of these IDs.
+ * What {@link EntityColumnReader} reads for a list of IDs. Each row begins with one of
+ * these IDs.
  *
  * @param name identifies the query, also in the log
  * @param copies whether it loads whole entities instead of columns

@@ -21,7 +21,7 @@ import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.log.WarnOnce;
-import io.quorumlock.spring.lock.key.KeyText;
+import io.quorumlock.spring.lock.key.KeyFormatter;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.polling.PollEvent;
@@ -49,7 +49,7 @@ public final class CoordinatedJobs implements Jobs {
 
 	private final JobRegistry registry;
 
-	private final ItemJobs items;
+	private final ItemJobDetector items;
 
 	private final Function<LockName, LeaseRequest> requests;
 
@@ -63,7 +63,7 @@ public final class CoordinatedJobs implements Jobs {
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 
-	public CoordinatedJobs(JobRegistry registry, ItemJobs items, Function<LockName, LeaseRequest> requests,
+	public CoordinatedJobs(JobRegistry registry, ItemJobDetector items, Function<LockName, LeaseRequest> requests,
 			Supplier<JobStore> store, Ticker time, ApplicationContext context, Supplier<List<String>> pauseWarnings) {
 		this.registry = registry;
 		this.items = items;
@@ -86,7 +86,7 @@ public final class CoordinatedJobs implements Jobs {
 		List<IllegalArgumentException> illegal = new ArrayList<>();
 		for (T item : items) {
 			try {
-				work.put(LockName.of(name, KeyText.ofItem(item)), () -> action.accept(item));
+				work.put(LockName.of(name, KeyFormatter.ofItem(item)), () -> action.accept(item));
 			}
 			catch (IllegalArgumentException ex) {
 				illegal.add(ex);

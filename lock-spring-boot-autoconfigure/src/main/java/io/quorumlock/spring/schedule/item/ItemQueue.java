@@ -62,7 +62,7 @@ public final class ItemQueue implements RoundParticipation {
 
 	private final Supplier<ItemRunner> runner;
 
-	private final RoundReports reports;
+	private final RoundReportWriter reports;
 
 	private final OpenItems open;
 
@@ -96,7 +96,8 @@ public final class ItemQueue implements RoundParticipation {
 		this.application = application;
 		this.runner = SingletonSupplier.of(() -> new ItemRunner(job, store, time, application, locks.get(), requests));
 		this.open = new OpenItems(time, job::now, this::pollAgain);
-		this.reports = new RoundReports(job, store, time, application, this::reportOf, this::worker, this::reported);
+		this.reports = new RoundReportWriter(job, store, time, application, this::reportOf, this::worker,
+				this::reported);
 	}
 
 	/**

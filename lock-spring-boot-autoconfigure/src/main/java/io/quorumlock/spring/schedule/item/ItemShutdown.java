@@ -24,13 +24,13 @@ import org.springframework.core.Ordered;
  */
 public final class ItemShutdown implements ApplicationListener<ContextClosedEvent>, Ordered {
 
-	private final ItemJobs jobs;
+	private final ItemJobDetector jobs;
 
 	private final ApplicationContext context;
 
 	private volatile CompletableFuture<?> handedOver = CompletableFuture.completedFuture(null);
 
-	public ItemShutdown(ItemJobs jobs, ApplicationContext context) {
+	public ItemShutdown(ItemJobDetector jobs, ApplicationContext context) {
 		this.jobs = jobs;
 		this.context = context;
 	}
@@ -49,11 +49,14 @@ public final class ItemShutdown implements ApplicationListener<ContextClosedEven
 		if (event.getApplicationContext() != this.context) {
 			return;
 		}
-		List<ItemJobs.ItemJob> busy = this.jobs.all().stream().filter((job) -> !job.queue().idle().isDone()).toList();
+		List<ItemJobDetector.ItemJob> busy = this.jobs.all()
+			.stream()
+			.filter((job) -> !job.queue().idle().isDone())
+			.toList();
 		// Jobs may share a scheduler with one thread, so each task waits for all of them
 		CompletableFuture<?> ended = Futures.all(busy, (job) -> job.queue().idle());
 		CompletableFuture<Void> begun = new CompletableFuture<>();
-		for (ItemJobs.ItemJob job : busy) {
+		for (ItemJobDetector.ItemJob job : busy) {
 			TaskHandle handle = job.poller().job().origin().handle();
 			if (handle != null) {
 				handle.execute(() -> {
@@ -73,7 +76,7 @@ public final class ItemShutdown implements ApplicationListener<ContextClosedEven
 		return this.handedOver;
 	}
 
-	private static void await(CompletableFuture<?> ended, List<ItemJobs.ItemJob> busy) {
+	private static void await(CompletableFuture<?> ended, List<ItemJobDetector.ItemJob> busy) {
 		try {
 			ended.get();
 		}

@@ -2,7 +2,7 @@
  * Implements the {@code Jobs} bean, and shares the items of {@code forEach} among the
  * instances. Begin with {@code RoundCall}, which joins a round and passes the items to an
  * {@code ItemQueue}. An {@code ItemRunner} runs each item under its own lock, and
- * {@code RoundReports} writes the history. Internal: may change in any version.
+ * {@code RoundReportWriter} writes the history. Internal: may change in any version.
  *
  * <h2>The item queue</h2>
  * <p>

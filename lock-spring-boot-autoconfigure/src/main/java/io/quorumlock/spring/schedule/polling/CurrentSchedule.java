@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.schedule.repository.JobRepository;
-import io.quorumlock.spring.schedule.repository.ScheduleRegister;
+import io.quorumlock.spring.schedule.repository.JobStateRepository;
+import io.quorumlock.spring.schedule.repository.ScheduleRecorder;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobLock;
@@ -34,7 +34,7 @@ final class CurrentSchedule {
 	 */
 	private static final Duration REGISTRATION = Duration.ofSeconds(1);
 
-	private final JobRepository repository;
+	private final JobStateRepository repository;
 
 	private final JobLock lock;
 
@@ -44,7 +44,7 @@ final class CurrentSchedule {
 
 	private JobDefinition definition;
 
-	private ScheduleRegister register;
+	private ScheduleRecorder register;
 
 	/** The tasks from which the schedules were taken. */
 	private List<TaskHandle> followed = List.of();
@@ -55,14 +55,14 @@ final class CurrentSchedule {
 	/** When the newest task was added, by the monotonic clock. */
 	private long addedAt;
 
-	CurrentSchedule(JobDefinition declared, JobLock lock, JobRepository repository, Ticker time,
+	CurrentSchedule(JobDefinition declared, JobLock lock, JobStateRepository repository, Ticker time,
 			Supplier<List<TaskHandle>> tasks) {
 		this.repository = repository;
 		this.lock = lock;
 		this.time = time;
 		this.tasks = tasks;
 		this.definition = declared;
-		this.register = new ScheduleRegister(repository, declared, lock, this::now, false);
+		this.register = new ScheduleRecorder(repository, declared, lock, this::now, false);
 	}
 
 	synchronized JobDefinition definition() {
@@ -71,7 +71,7 @@ final class CurrentSchedule {
 		return this.definition;
 	}
 
-	synchronized ScheduleRegister register() {
+	synchronized ScheduleRecorder register() {
 		return this.register;
 	}
 
@@ -137,7 +137,7 @@ final class CurrentSchedule {
 	}
 
 	private void renewRegister(boolean isChange) {
-		this.register = new ScheduleRegister(this.repository, this.definition, this.lock, this::now, isChange);
+		this.register = new ScheduleRecorder(this.repository, this.definition, this.lock, this::now, isChange);
 	}
 
 }

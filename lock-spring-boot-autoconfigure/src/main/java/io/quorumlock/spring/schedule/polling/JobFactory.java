@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.schedule.repository.JobRepository;
+import io.quorumlock.spring.schedule.repository.JobStateRepository;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
@@ -30,7 +30,7 @@ public final class JobFactory {
 
 	private final Function<String, Leadership> roles;
 
-	private final SharedPolls polls;
+	private final PollBatcher batcher;
 
 	/**
 	 * Creates the factory.
@@ -46,26 +46,26 @@ public final class JobFactory {
 		this.time = time;
 		this.application = application;
 		this.roles = roles;
-		this.polls = new SharedPolls(time, store);
+		this.batcher = new PollBatcher(time, store);
 	}
 
 	JobPoller ofMethod(JobDefinition job, JobLock lock, BeanMethod method, List<JobListener> listeners) {
-		JobRepository repository = new JobRepository(job, lock, this.store, this.time);
+		JobStateRepository repository = new JobStateRepository(job, lock, this.store, this.time);
 		// A shutdown cancels the tasks one by one, which is no change of the schedule
 		CurrentSchedule schedule = new CurrentSchedule(job, lock, repository, this.time,
 				() -> this.application.isEnding() ? List.of() : this.decorator.handles(method.bean(), method.method()));
-		JobOrigin origin = new ScheduledMethod(job, method, schedule, this.decorator, this.beans, this.time);
+		JobOrigin origin = new AnnotatedJobOrigin(job, method, schedule, this.decorator, this.beans, this.time);
 		return poller(new JobState(job.name(), lock, repository, origin, this.time, listeners));
 	}
 
 	JobPoller ofTaskFromCode(JobDefinition job, JobLock lock, List<JobListener> listeners) {
-		JobRepository repository = new JobRepository(job, lock, this.store, this.time);
-		return poller(
-				new JobState(job.name(), lock, repository, new TaskFromCode(job, this.time), this.time, listeners));
+		JobStateRepository repository = new JobStateRepository(job, lock, this.store, this.time);
+		return poller(new JobState(job.name(), lock, repository, new ProgrammaticJobOrigin(job, this.time), this.time,
+				listeners));
 	}
 
 	private JobPoller poller(JobState job) {
-		return new JobPoller(job, this.store, this.time, this.application, this.polls, this.roles);
+		return new JobPoller(job, this.store, this.time, this.application, this.batcher, this.roles);
 	}
 
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-import io.quorumlock.spring.schedule.repository.ScheduleRegister;
+import io.quorumlock.spring.schedule.repository.ScheduleRecorder;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * Where a job's schedule comes from: a {@code @Scheduled} annotation, or a task that was
  * registered in code. The origin is chosen when the job is registered. No method blocks.
  */
-public sealed interface JobOrigin permits ScheduledMethod, TaskFromCode {
+public sealed interface JobOrigin permits AnnotatedJobOrigin, ProgrammaticJobOrigin {
 
 	/** Returns the job with its present schedules, which may change at any time. */
 	JobDefinition definition();
@@ -54,7 +54,7 @@ public sealed interface JobOrigin permits ScheduledMethod, TaskFromCode {
 	Optional<Instant> plannedByTrigger();
 
 	/**
-	 * Records the schedule in the store, as {@link ScheduleRegister#register} describes.
+	 * Records the schedule in the store, as {@link ScheduleRecorder#register} describes.
 	 */
 	CompletableFuture<?> register();
 

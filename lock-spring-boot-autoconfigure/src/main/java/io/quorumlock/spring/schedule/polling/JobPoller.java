@@ -35,12 +35,12 @@ import org.slf4j.event.Level;
  * <p>
  * The poller only feeds {@linkplain PollEvent events} to the {@link PollState}, and
  * carries out the effects. Other classes report their events with {@link #on}. A poll
- * refreshes the {@link JobState}, lets the {@link JobCopier} work, checks that the lock
- * is free if a call is needed, and ends with the finding of the
+ * refreshes the {@link JobState}, lets the {@link JobStateReplicator} work, checks that
+ * the lock is free if a call is needed, and ends with the finding of the
  * {@link MissedRunDetector}.
  * <p>
  * The {@link PollTimer} runs one poll at a time. A poll begins in a batch of the
- * {@link SharedPolls}, ends on the shared timer thread, and never blocks, so it occupies
+ * {@link PollBatcher}, ends on the shared timer thread, and never blocks, so it occupies
  * no thread of the scheduler. Thread-safe.
  */
 public final class JobPoller {
@@ -57,7 +57,7 @@ public final class JobPoller {
 
 	private final JobStateReader stateReader;
 
-	private final JobCopier copier;
+	private final JobStateReplicator replicator;
 
 	private final OperatorRuns operator;
 
@@ -77,19 +77,19 @@ public final class JobPoller {
 	/** Logs one error until a poll succeeds again. */
 	private final WarnOnce errorLog = new WarnOnce(logger);
 
-	JobPoller(JobState job, Supplier<JobStore> store, TimeSource time, ApplicationState application, SharedPolls polls,
-			Function<String, Leadership> roles) {
+	JobPoller(JobState job, Supplier<JobStore> store, TimeSource time, ApplicationState application,
+			PollBatcher batcher, Function<String, Leadership> roles) {
 		this.job = job;
 		this.store = store;
 		this.time = time;
 		this.application = application;
 		this.stateReader = new JobStateReader(job, store, time);
-		this.copier = new JobCopier(job, store, roles);
+		this.replicator = new JobStateReplicator(job, store, roles);
 		this.operator = new OperatorRuns(job, time, application, () -> on(PollEvent.OPERATOR_CALL_ENDED));
 		this.filter = new CallFilter(this, job, store, this.stateReader);
 		this.detector = new MissedRunDetector(job, store, application, roles, this.stateReader);
-		this.schedule = new PollSchedule(job, store, time, polls, this::hasItems);
-		this.timer = new PollTimer(time, polls, this.schedule, this::poll);
+		this.schedule = new PollSchedule(job, store, time, batcher, this::hasItems);
+		this.timer = new PollTimer(time, batcher, this.schedule, this::poll);
 	}
 
 	public JobState job() {
@@ -129,7 +129,7 @@ public final class JobPoller {
 	}
 
 	public JobStatus status() {
-		return new StatusReport(this.job, this.store.get().canBeQueried()).status();
+		return new JobStatusAssembler(this.job, this.store.get().canBeQueried()).status();
 	}
 
 	/**
@@ -209,7 +209,7 @@ public final class JobPoller {
 		Executor ownThread = (task) -> this.time.schedule(Duration.ZERO, task);
 		return CompletableFuture.completedFuture(null)
 			.thenCompose((begun) -> refresh())
-			.thenCompose((done) -> this.copier.copyIfNeeded())
+			.thenCompose((done) -> this.replicator.copyIfNeeded())
 			.thenCompose((done) -> this.detector.needsCall(this.state, this.rounds)
 					? this.detector.awaitLock(this::refresh) : CompletableFuture.completedFuture(false))
 			.thenAcceptAsync((isLockFree) -> {

@@ -121,7 +121,7 @@ public final class JobRegistry {
 			return null;
 		}
 		JobPoller poller = declared(declaration.job());
-		if (poller != null && poller.job().origin() instanceof ScheduledMethod method) {
+		if (poller != null && poller.job().origin() instanceof AnnotatedJobOrigin method) {
 			if (isSwitchedOff) {
 				method.schedule().switchOff();
 			}
@@ -217,7 +217,7 @@ public final class JobRegistry {
 	 */
 	public @Nullable JobPoller declared(JobDefinition job) {
 		JobPoller poller = this.jobs.get(job.method());
-		return (poller != null && poller.job().origin() instanceof ScheduledMethod) ? poller : null;
+		return (poller != null && poller.job().origin() instanceof AnnotatedJobOrigin) ? poller : null;
 	}
 
 	/** Returns the job of a task's method, or {@code null} if the method is not a job. */
@@ -230,7 +230,7 @@ public final class JobRegistry {
 	public boolean hasOwnSchedule(JobDefinition job) {
 		JobPoller poller = this.jobs.get(job.method());
 		return (poller == null) ? job.isEnabled()
-				: poller.job().origin() instanceof ScheduledMethod method && method.definition().isEnabled();
+				: poller.job().origin() instanceof AnnotatedJobOrigin method && method.definition().isEnabled();
 	}
 
 	public Collection<JobPoller> all() {

@@ -8,7 +8,7 @@ import java.util.List;
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.repository.JobPauses;
-import io.quorumlock.spring.schedule.repository.JobRepository;
+import io.quorumlock.spring.schedule.repository.JobStateRepository;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
@@ -59,7 +59,7 @@ public final class JobState {
 
 	private final List<JobListener> listeners;
 
-	private final JobRepository repository;
+	private final JobStateRepository repository;
 
 	private volatile @Nullable LockName lock;
 
@@ -96,7 +96,7 @@ public final class JobState {
 	/** The view of the latest holder on this instance. Queries never replace it. */
 	private @Nullable HeldView held;
 
-	JobState(String name, JobLock lock, JobRepository repository, JobOrigin origin, Ticker time,
+	JobState(String name, JobLock lock, JobStateRepository repository, JobOrigin origin, Ticker time,
 			List<JobListener> listeners) {
 		this.name = name;
 		this.declaredLock = lock;
@@ -153,7 +153,7 @@ public final class JobState {
 		return this.repository.pauses();
 	}
 
-	public JobRepository repository() {
+	public JobStateRepository repository() {
 		return this.repository;
 	}
 

@@ -6,7 +6,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.spring.schedule.repository.JobRepository;
+import io.quorumlock.spring.schedule.repository.JobStateRepository;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
@@ -30,7 +30,7 @@ final class JobStateReader {
 	/** What the last refresh has found out about the holder of the job's lock. */
 	private volatile @Nullable OwnerReport owner;
 
-	private final HolderActivity activity = new HolderActivity();
+	private final HolderLivenessTracker activity = new HolderLivenessTracker();
 
 	JobStateReader(JobState job, Supplier<JobStore> store, Ticker time) {
 		this.job = job;
@@ -93,7 +93,7 @@ final class JobStateReader {
 	}
 
 	private CompletableFuture<JobView> view(LockName lock) {
-		CompletableFuture<JobRepository.Sighting> runs = this.job.repository().queryRuns(lock);
+		CompletableFuture<JobStateRepository.Sighting> runs = this.job.repository().queryRuns(lock);
 		return this.store.get().owner(lock).thenCompose((report) -> {
 			this.owner = report.orElse(null);
 			this.activity.reported(report.orElse(null), this.time.nanos());
@@ -118,7 +118,7 @@ final class JobStateReader {
 			// The run may have ended normally in between, so read again
 			return this.job.repository()
 				.queryRuns(lock)
-				.thenApply(JobRepository.Sighting::view)
+				.thenApply(JobStateRepository.Sighting::view)
 				.thenApply((again) -> again.history().equals(view.history()) ? again.settled() : again);
 		});
 	}
@@ -127,7 +127,7 @@ final class JobStateReader {
 	 * Draws two conclusions from a sighting: whether the last run must be copied to
 	 * another key, and how far this instance's clock is ahead.
 	 */
-	private JobView conclude(JobRepository.Sighting seen) {
+	private JobView conclude(JobStateRepository.Sighting seen) {
 		if (seen.isUncopied()) {
 			this.job.setUncopied(true);
 		}

@@ -49,7 +49,7 @@ final class PollSchedule {
 
 	private final Ticker time;
 
-	private final SharedPolls polls;
+	private final PollBatcher batcher;
 
 	private final BooleanSupplier hasItems;
 
@@ -60,11 +60,11 @@ final class PollSchedule {
 	 */
 	private final AtomicReference<@Nullable Long> yieldedAt = new AtomicReference<>();
 
-	PollSchedule(JobState job, Supplier<JobStore> store, Ticker time, SharedPolls polls, BooleanSupplier hasItems) {
+	PollSchedule(JobState job, Supplier<JobStore> store, Ticker time, PollBatcher batcher, BooleanSupplier hasItems) {
 		this.job = job;
 		this.store = store;
 		this.time = time;
-		this.polls = polls;
+		this.batcher = batcher;
 		this.hasItems = hasItems;
 	}
 
@@ -83,11 +83,11 @@ final class PollSchedule {
 	/** Returns the time of the next poll, which is never in the past. */
 	long next() {
 		long now = this.time.nanos();
-		long poll = this.polls.after(now, interval());
+		long poll = this.batcher.after(now, interval());
 		Duration left = untilMissed(now);
 		if (left.compareTo(Duration.ZERO) <= 0) {
 			// The job is due, but this instance cannot call it now
-			left = Duration.ofNanos(this.polls.after(now, ATTENTIVE) - now);
+			left = Duration.ofNanos(this.batcher.after(now, ATTENTIVE) - now);
 		}
 		return (left.compareTo(Duration.ofNanos(poll - now)) < 0) ? now + left.toNanos() : poll;
 	}
@@ -98,7 +98,8 @@ final class PollSchedule {
 	 */
 	boolean isNeeded() {
 		long now = this.time.nanos();
-		return this.polls.after(this.polledAt, interval()) - now <= 0 || untilMissed(now).compareTo(Duration.ZERO) <= 0;
+		return this.batcher.after(this.polledAt, interval()) - now <= 0
+				|| untilMissed(now).compareTo(Duration.ZERO) <= 0;
 	}
 
 	private Duration interval() {
@@ -119,7 +120,7 @@ final class PollSchedule {
 		Duration left = Duration.between(timing.now(), at);
 		Long yielded = this.yieldedAt.get();
 		return (yielded == null) ? left
-				: Collections.max(List.of(left, Duration.ofNanos(this.polls.after(yielded, ATTENTIVE) - now)));
+				: Collections.max(List.of(left, Duration.ofNanos(this.batcher.after(yielded, ATTENTIVE) - now)));
 	}
 
 	private @Nullable Instant missedAt(JobTiming timing) {

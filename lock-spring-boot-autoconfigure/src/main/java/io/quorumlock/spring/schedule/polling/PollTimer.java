@@ -19,7 +19,7 @@ final class PollTimer {
 
 	private final Ticker time;
 
-	private final SharedPolls polls;
+	private final PollBatcher batcher;
 
 	private final PollSchedule plan;
 
@@ -42,9 +42,9 @@ final class PollTimer {
 	 * Creates a timer that is not started yet.
 	 * @param poll begins a poll, and completes when it has ended
 	 */
-	PollTimer(Ticker time, SharedPolls polls, PollSchedule plan, Supplier<CompletableFuture<?>> poll) {
+	PollTimer(Ticker time, PollBatcher batcher, PollSchedule plan, Supplier<CompletableFuture<?>> poll) {
 		this.time = time;
-		this.polls = polls;
+		this.batcher = batcher;
 		this.plan = plan;
 		this.poll = poll;
 	}
@@ -86,7 +86,7 @@ final class PollTimer {
 			this.timer.cancel();
 		}
 		this.firesAt = at;
-		this.timer = this.polls.schedule(at, this::fire);
+		this.timer = this.batcher.schedule(at, this::fire);
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")

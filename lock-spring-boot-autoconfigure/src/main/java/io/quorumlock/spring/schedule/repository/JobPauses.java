@@ -27,7 +27,7 @@ public final class JobPauses {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobPauses.class);
 
-	private final JobRepository repository;
+	private final JobStateRepository repository;
 
 	private final String name;
 
@@ -41,7 +41,7 @@ public final class JobPauses {
 	/** The command in force, which may also be one that version 0.3 has just given. */
 	private @Nullable PauseCommand current;
 
-	JobPauses(JobRepository repository, String name, PauseScope scope) {
+	JobPauses(JobStateRepository repository, String name, PauseScope scope) {
 		this.repository = repository;
 		this.name = name;
 		this.scope = scope;

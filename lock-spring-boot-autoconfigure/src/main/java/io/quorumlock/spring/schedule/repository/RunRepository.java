@@ -48,7 +48,7 @@ public final class RunRepository {
 	}
 
 	public CompletableFuture<JobView> read() {
-		return LatestValues.read(this.keys.runs(),
+		return LatestValueSelector.read(this.keys.runs(),
 				(key, valueKey) -> this.leases.apply(key).checkpoint(valueKey).readAsync());
 	}
 
@@ -84,9 +84,9 @@ public final class RunRepository {
 	 */
 	public CompletableFuture<Boolean> copyToAllKeys(BooleanSupplier isUnchanged) {
 		List<String> runs = this.keys.runs();
-		return copy(runs, (key) -> this.leases.apply(key).checkpoint(key), LatestValues::latestRun, isUnchanged)
+		return copy(runs, (key) -> this.leases.apply(key).checkpoint(key), LatestValueSelector::latestRun, isUnchanged)
 			.thenCombine(copy(runs, (key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)),
-					LatestValues::latestHistory, isUnchanged), Boolean::logicalAnd);
+					LatestValueSelector::latestHistory, isUnchanged), Boolean::logicalAnd);
 	}
 
 	/**

@@ -1,7 +1,7 @@
 /**
  * Reads and saves the values of a job. Only this package knows their keys, including
- * those for version 0.3. Begin with {@code JobRepository}. Internal: may change in any
- * version.
+ * those for version 0.3. Begin with {@code JobStateRepository}. Internal: may change in
+ * any version.
  */
 @NullMarked
 package io.quorumlock.spring.schedule.repository;

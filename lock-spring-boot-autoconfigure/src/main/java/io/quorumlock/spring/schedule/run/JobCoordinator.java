@@ -19,7 +19,7 @@ import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.polling.JobThreads;
-import io.quorumlock.spring.schedule.polling.JobWaits;
+import io.quorumlock.spring.schedule.polling.JobWaitFinder;
 import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.CallReason;
@@ -33,7 +33,7 @@ import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
-import io.quorumlock.spring.waits.LongWaits;
+import io.quorumlock.spring.waits.LongWaitReporter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -88,11 +88,11 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 
 	private final JobRegistry registry;
 
-	private final TasksInCode tasksInCode;
+	private final ProgrammaticTaskDetector tasksInCode;
 
 	private final JobDefinitionReader reader;
 
-	private final LongWaits longWaits;
+	private final LongWaitReporter longWaits;
 
 	private volatile boolean ready;
 
@@ -110,11 +110,11 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 		this.time = time;
 		this.application = application;
 		this.registry = registry;
-		this.tasksInCode = new TasksInCode(store, time, application, this.registry, reader);
+		this.tasksInCode = new ProgrammaticTaskDetector(store, time, application, this.registry, reader);
 		this.reader = reader;
 		decorator.onTasksChanged(this::follow);
 		decorator.onCall(this::noteTick);
-		this.longWaits = new LongWaits(time, new JobWaits(decorator, registry)::find);
+		this.longWaits = new LongWaitReporter(time, new JobWaitFinder(decorator, registry)::find);
 	}
 
 	/** Sets the action that finds further jobs once all singletons exist. */

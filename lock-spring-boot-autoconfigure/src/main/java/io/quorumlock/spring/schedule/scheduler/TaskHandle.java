@@ -77,7 +77,7 @@ public final class TaskHandle {
 	 * has registered.
 	 */
 	public boolean hasSameCode(TaskHandle other) {
-		return TaskGuesswork.haveSameClass(this.task, other.task);
+		return TaskOwnerHeuristics.haveSameClass(this.task, other.task);
 	}
 
 	/**

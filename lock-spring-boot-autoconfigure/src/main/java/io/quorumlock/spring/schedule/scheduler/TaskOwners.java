@@ -59,11 +59,11 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 
 	private final ConfigurableListableBeanFactory beans;
 
-	private final LeftoverTasks leftovers;
+	private final LeftoverTaskCanceller leftovers;
 
 	public TaskOwners(ConfigurableListableBeanFactory beans) {
 		this.beans = beans;
-		this.leftovers = new LeftoverTasks(this::processors);
+		this.leftovers = new LeftoverTaskCanceller(this::processors);
 	}
 
 	/**
@@ -189,7 +189,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 		if (creation != null) {
 			assign(task, creation.owners());
 		}
-		if (!this.owners.containsKey(task) && TaskGuesswork.isReadingAnnotationsAgain()) {
+		if (!this.owners.containsKey(task) && TaskOwnerHeuristics.isReadingAnnotationsAgain()) {
 			assignByDescription(task);
 		}
 		return this.owners.get(task);
@@ -199,7 +199,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 		List<TaskOwner> candidates = this.singletons.values()
 			.stream()
 			.flatMap(List::stream)
-			.filter((owner) -> TaskGuesswork.calls(task, owner.method()))
+			.filter((owner) -> TaskOwnerHeuristics.calls(task, owner.method()))
 			.toList();
 		if (candidates.size() == 1) {
 			assign(task, candidates);
@@ -209,7 +209,7 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 	private void assign(Runnable task, List<TaskOwner> candidates) {
 		if (!this.owners.containsKey(task)) {
 			candidates.stream()
-				.filter((owner) -> TaskGuesswork.callsMethodNamedLike(task, owner.method()))
+				.filter((owner) -> TaskOwnerHeuristics.callsMethodNamedLike(task, owner.method()))
 				.findFirst()
 				.ifPresent((owner) -> this.owners.putIfAbsent(task, owner));
 		}

@@ -146,11 +146,11 @@ public final class TaskSchedulerDecorator {
 
 		private final TaskScheduler target;
 
-		private final ActualScheduler actual;
+		private final SchedulerResolver actual;
 
 		MarkingScheduler(TaskScheduler target) {
 			this.target = target;
-			this.actual = new ActualScheduler(target, TaskSchedulerDecorator.this.beans);
+			this.actual = new SchedulerResolver(target, TaskSchedulerDecorator.this.beans);
 		}
 
 		@Override

@@ -45,7 +45,7 @@ class ConsolePageTests {
 
 	private final List<HeldLock> locks = new ArrayList<>();
 
-	private final List<Overview.Role> roles = new ArrayList<>();
+	private final List<ConsoleOverview.Role> roles = new ArrayList<>();
 
 	private boolean complete = true;
 
@@ -91,10 +91,10 @@ class ConsolePageTests {
 	void longTermIsShownAndOneWithoutASuccessorIsFaded() {
 		Instant since = NOW.minus(Duration.ofHours(3));
 		Leader leader = new Leader("b", TimeUnit.SECONDS.toMicros(since.getEpochSecond()), since, false);
-		this.roles.add(new Overview.Role("reports", leader, List.of("a")));
+		this.roles.add(new ConsoleOverview.Role("reports", leader, List.of("a")));
 		assertThat(BAR.matcher(html()).results().map(MatchResult::group))
 			.containsExactly("<svg x=\"0.00%\" width=\"100.00%\" class=\"color-1\">");
-		this.roles.set(0, new Overview.Role("reports", null, List.of("a")));
+		this.roles.set(0, new ConsoleOverview.Role("reports", null, List.of("a")));
 		this.terms.add(HistoryEvent.term("reports", "b", TimeUnit.SECONDS.toMicros(NOW.getEpochSecond() - 30)));
 		assertThat(html()).contains("width=\"50.00%\" class=\"color-1 former\"", "<b>No leader</b>");
 	}
@@ -138,11 +138,11 @@ class ConsolePageTests {
 
 	@Test
 	void summaryNamesTheLeaders() {
-		this.roles.add(new Overview.Role("reports", new Leader("b", 1, NOW, false), List.of()));
+		this.roles.add(new ConsoleOverview.Role("reports", new Leader("b", 1, NOW, false), List.of()));
 		assertThat(text()).contains("Leader b leads reports");
-		this.roles.add(new Overview.Role("mail", new Leader("c", 1, NOW, false), List.of()));
+		this.roles.add(new ConsoleOverview.Role("mail", new Leader("c", 1, NOW, false), List.of()));
 		assertThat(text()).contains("Leaders b , c lead reports , mail");
-		this.roles.add(new Overview.Role("stock", null, List.of("a")));
+		this.roles.add(new ConsoleOverview.Role("stock", null, List.of("a")));
 		assertThat(text()).contains("Leaders No leader for stock");
 	}
 
@@ -197,8 +197,10 @@ class ConsolePageTests {
 	}
 
 	private String html() {
-		return new ConsolePage(new Overview("a", "shop", NOW, new StoreTable(this.health, Map.of("db", "PostgreSQL")),
-				new HeldLocks(this.locks, this.complete), this.roles, this.waits, this.holds, this.losses, this.terms),
+		return new ConsolePage(
+				new ConsoleOverview("a", "shop", NOW, new StoreTable(this.health, Map.of("db", "PostgreSQL")),
+						new HeldLocks(this.locks, this.complete), this.roles, this.waits, this.holds, this.losses,
+						this.terms),
 				new JobTable(List.of(), NOW, null), this.instances, new ConsoleLinks("console", "locks", null, null),
 				(lock) -> lock.name().equals("nightly"))
 			.html();

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.stored.ItemProgress;
-import io.quorumlock.spring.schedule.stored.JobFailures;
+import io.quorumlock.spring.schedule.stored.JobFailureRule;
 import io.quorumlock.spring.schedule.stored.JobPause;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.spring.schedule.stored.JobStatus.State;
@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link JobTable}, {@link ItemSummary} and {@link JobFailures}. */
+/** Tests for {@link JobTable}, {@link ItemSummary} and {@link JobFailureRule}. */
 class JobTableTests {
 
 	private static final Instant NOW = LocalDateTime.parse("2030-01-31T06:00")
@@ -112,7 +112,7 @@ class JobTableTests {
 			""")
 	void failuresAreCountedSinceTheLastGoodRun(String latestFirst, int failures) {
 		String[] outcomes = latestFirst.split(" ");
-		assertThat(JobFailures.of(IntStream.range(0, outcomes.length)
+		assertThat(JobFailureRule.of(IntStream.range(0, outcomes.length)
 			.mapToObj((i) -> run(i, Outcome.valueOf(outcomes[i]), null))
 			.toList())).hasSize(failures);
 	}

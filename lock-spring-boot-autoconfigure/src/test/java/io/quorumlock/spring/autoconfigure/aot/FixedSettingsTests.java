@@ -14,7 +14,7 @@ import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.mongodb.MongoLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
-import io.quorumlock.spring.autoconfigure.store.MissingStore;
+import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -78,7 +78,7 @@ class FixedSettingsTests {
 
 	@Test
 	void lightStarterWithoutAStoreFixesNoStore(@TempDir Path jar) throws IOException {
-		Path marker = jar.resolve(MissingStore.LIGHT_STARTER);
+		Path marker = jar.resolve(NoStorePolicy.LIGHT_STARTER);
 		Files.createDirectories(marker.getParent());
 		Files.createFile(marker);
 		try (URLClassLoader loader = new URLClassLoader(new URL[] { jar.toUri().toURL() }, getClass().getClassLoader());

@@ -7,7 +7,7 @@ import java.util.Optional;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.spring.datasource.Applications;
 import io.quorumlock.spring.datasource.LockConnections;
 import io.quorumlock.spring.fake.Warnings;
@@ -102,7 +102,7 @@ class DatabaseSwitchDetectorTests {
 	}
 
 	private static LockConnections connections(DataSource dataSource) {
-		Member self = Member.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
+		RegisteredLockManager self = RegisteredLockManager.ofApplication("shop", "shop-1", TestTimeouts.LEASE_TIME);
 		return LockConnections.toKeep(dataSource, "lock_", self, TestTimeouts.LIMIT);
 	}
 

@@ -9,13 +9,13 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
-import io.quorumlock.spring.autoconfigure.store.OtherStore;
+import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
 import io.quorumlock.spring.transaction.TransactionFence;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisServer;
@@ -116,8 +116,11 @@ class StoreWithoutDefaultDataSourceTests {
 			before.run((running) -> after.run((context) -> {
 				assertThat(store(context)).contains(":" + redis.port());
 				addOtherInstance("moved");
-				Member self = context.getBean(LockSettings.class).member(context.getBean(LeaseNodes.class).settings());
-				OtherStore other = context.getBean("lockOtherDatabases", OtherStore.Finder.class).stores().get(0);
+				RegisteredLockManager self = context.getBean(LockSettings.class)
+					.member(context.getBean(LeaseNodes.class).settings());
+				UnusedStoreProbe other = context.getBean("lockOtherDatabases", UnusedStoreProbe.Finder.class)
+					.stores()
+					.get(0);
 				assertThat(other.readPeers(self, null).others()).extracting(PeerNodeSet::instance)
 					.containsExactly("shop-7");
 			}));

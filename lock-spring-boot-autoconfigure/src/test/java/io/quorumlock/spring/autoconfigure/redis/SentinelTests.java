@@ -52,7 +52,7 @@ class SentinelTests {
 		try (RedisServer master = RedisServer.start();
 				RedisServer replica = RedisServer.start("--replicaof", "127.0.0.1", Integer.toString(master.port()));
 				RedisSentinel sentinel = RedisSentinel.watch("shop", master);
-				RecordedLog log = new RecordedLog(RedisLeaseNodes.class.getName())) {
+				RecordedLog log = new RecordedLog(RedisStoreConnector.class.getName())) {
 			runner(sentinel).run((context) -> {
 				assertThat(log.lines()).singleElement().asString().startsWith("INFO").contains("can lose locks");
 				LockManager locks = context.getBean(LockManager.class);

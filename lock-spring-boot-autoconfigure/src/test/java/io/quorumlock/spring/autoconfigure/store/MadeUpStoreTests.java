@@ -43,7 +43,8 @@ import static org.mockito.Mockito.mock;
 
 /**
  * Adds a store that the library does not know, through {@link StoreType} and
- * {@link Store} alone. The type is listed in the {@code spring.factories} of the tests.
+ * {@link StoreConnector} alone. The type is listed in the {@code spring.factories} of the
+ * tests.
  */
 @Tag("gate")
 class MadeUpStoreTests {
@@ -100,7 +101,8 @@ class MadeUpStoreTests {
 
 	@Test
 	void misspelledPropertiesOfTheStoreAreReported() throws ClassNotFoundException {
-		try (Warnings warnings = new Warnings(Class.forName("io.quorumlock.spring.autoconfigure.UnknownProperties"))) {
+		try (Warnings warnings = new Warnings(
+				Class.forName("io.quorumlock.spring.autoconfigure.UnknownPropertyCheck"))) {
 			this.runner.withPropertyValues("lock.abacus.rods=3", "lock.abacus.rodz=4")
 				.run((context) -> assertThat(warnings.messages()).containsExactly(
 						"Properties without an effect are set. 'lock.abacus.rodz': did you mean 'lock.abacus.rods'?"));
@@ -187,13 +189,13 @@ class MadeUpStoreTests {
 	static class AbacusAutoConfiguration {
 
 		@Bean
-		Store lockAbacus() {
+		StoreConnector lockAbacus() {
 			return (context) -> {
 				JdbcLeaseNode node = new JdbcLeaseNode("abacus://one",
 						new DriverManagerDataSource("jdbc:h2:mem:" + UUID.randomUUID() + ";DB_CLOSE_DELAY=-1"),
 						JdbcNodeSettings.defaults(), context.guard(), context.ticker(), context.timers());
 				node.start().toCompletableFuture().join();
-				return new Store.Connection(List.of(node), "", node::close);
+				return new StoreConnector.Connection(List.of(node), "", node::close);
 			};
 		}
 

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import io.lettuce.core.RedisURI;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuardSettings;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.RedisLocks;
@@ -323,8 +323,8 @@ class StartupCheckTests {
 		RedisNodeSettings settings = RedisNodeSettings.defaults()
 			.withNodeTimeout(TestTimeouts.NODE_TIMEOUT)
 			.withPatience(TestTimeouts.LIMIT, TestTimeouts.LIMIT);
-		NodeSetGuardSettings guard = NodeSetGuardSettings.of(Member.madeByHand("clocks", "one", Duration.ofSeconds(30)),
-				"1", 1, true);
+		NodeSetGuardSettings guard = NodeSetGuardSettings
+			.of(RegisteredLockManager.madeByHand("clocks", "one", Duration.ofSeconds(30)), "1", 1, true);
 		try (RedisNodes nodes = RedisNodes.connect(List.of(RedisAddress.of("a", RedisURI.create(server.uri()))),
 				settings, guard)) {
 			return new NodeInspection(settings.maxClockSkew(), Duration.ofSeconds(30), nodes.timers(), new Ahead(ahead))

@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests for what {@link LockSourceResolver} does to methods.
+ * Tests for what {@link LockLeaseSourceResolver} does to methods.
  */
 class DistributedLockTests {
 

@@ -232,7 +232,7 @@ class LockObservationTests {
 
 	@Test
 	void observeModeRecordsTheRefusal() {
-		Jobs observed = LockedProxies.observeMode(this.locks, this.target, new BlockReports((block) -> {
+		Jobs observed = LockedProxies.observeMode(this.locks, this.target, new WouldHaveBlockedReporter((block) -> {
 		}, Ticker.system()), AmbientTransaction.NONE, this.observations);
 		this.locks.heldElsewhere(JOB);
 		observed.run("7");

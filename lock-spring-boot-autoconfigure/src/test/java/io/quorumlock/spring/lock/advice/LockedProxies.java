@@ -34,32 +34,34 @@ final class LockedProxies {
 	}
 
 	static <T> T of(Supplier<LockManager> locks, T target) {
-		return proxy(target, true, new LockSourceResolver(locks, null, NoScheduledRuns::create, true),
+		return proxy(target, true, new LockLeaseSourceResolver(locks, null, NoScheduledRuns::create, true),
 				AmbientTransaction.NONE, UNOBSERVED);
 	}
 
 	static <T> T of(LockManager locks, T target, boolean classProxy) {
-		return proxy(target, classProxy, new LockSourceResolver(() -> locks, null, NoScheduledRuns::create, true),
+		return proxy(target, classProxy, new LockLeaseSourceResolver(() -> locks, null, NoScheduledRuns::create, true),
 				AmbientTransaction.NONE, UNOBSERVED);
 	}
 
 	static <T> T observed(LockManager locks, T target, AmbientTransaction transaction, CallObservations observations) {
-		return proxy(target, true, new LockSourceResolver(() -> locks, null, NoScheduledRuns::create, true),
+		return proxy(target, true, new LockLeaseSourceResolver(() -> locks, null, NoScheduledRuns::create, true),
 				transaction, observations);
 	}
 
-	static <T> T observeMode(LockManager locks, T target, BlockReports reports) {
+	static <T> T observeMode(LockManager locks, T target, WouldHaveBlockedReporter reports) {
 		return observeMode(locks, target, reports, AmbientTransaction.NONE);
 	}
 
-	static <T> T observeMode(LockManager locks, T target, BlockReports reports, AmbientTransaction transaction) {
+	static <T> T observeMode(LockManager locks, T target, WouldHaveBlockedReporter reports,
+			AmbientTransaction transaction) {
 		return observeMode(locks, target, reports, transaction, UNOBSERVED);
 	}
 
-	static <T> T observeMode(LockManager locks, T target, BlockReports reports, AmbientTransaction transaction,
-			CallObservations observations) {
-		return proxy(target, true, new LockSourceResolver(() -> locks, () -> reports, NoScheduledRuns::create, true),
-				transaction, observations);
+	static <T> T observeMode(LockManager locks, T target, WouldHaveBlockedReporter reports,
+			AmbientTransaction transaction, CallObservations observations) {
+		return proxy(target, true,
+				new LockLeaseSourceResolver(() -> locks, () -> reports, NoScheduledRuns::create, true), transaction,
+				observations);
 	}
 
 	private static LockDefinitionReader reader() {
@@ -70,8 +72,8 @@ final class LockedProxies {
 	}
 
 	@SuppressWarnings("unchecked")
-	private static <T> T proxy(T target, boolean classProxy, LockSourceResolver sources, AmbientTransaction transaction,
-			CallObservations observations) {
+	private static <T> T proxy(T target, boolean classProxy, LockLeaseSourceResolver sources,
+			AmbientTransaction transaction, CallObservations observations) {
 		ProxyFactory factory = new ProxyFactory(target);
 		factory.setProxyTargetClass(classProxy);
 		factory.addAdvisor(new LeasedMethodAdvisor(DistributedLock.class, classProxy, 0, new CachedValueInterceptor(

@@ -44,7 +44,7 @@ class ObserveTests {
 
 	private final List<LockWouldHaveBlocked> blocks = new ArrayList<>();
 
-	private final BlockReports reports = new BlockReports(this.blocks::add, Ticker.system());
+	private final WouldHaveBlockedReporter reports = new WouldHaveBlockedReporter(this.blocks::add, Ticker.system());
 
 	private final Jobs target = new Jobs();
 

@@ -114,7 +114,7 @@ class OverlappingKeysTests {
 	void observeModeReportsOnlyKeysThatOthersHold() {
 		List<LockWouldHaveBlocked> blocks = new ArrayList<>();
 		Bank observed = LockedProxies.observeMode(this.locks, new Bank(),
-				new BlockReports(blocks::add, Ticker.system()));
+				new WouldHaveBlockedReporter(blocks::add, Ticker.system()));
 		this.locks.heldElsewhere(NINE);
 		observed.plain(7, 8, () -> {
 			observed.plain(6, 7, () -> assertThat(held()).containsExactly("[7, 8]", "[6]"));

@@ -96,7 +96,7 @@ class ArrayKeysTests {
 		assertThat(keys(List.of(BYTES, CHARS, BYTES.clone())))
 			.isEqualTo(new CallKeys(LockName.of("files", both), List.of()));
 		assertThat(keys(new byte[][] { BYTES }).lock()).isEqualTo(keys(BYTES).lock());
-		assertThat(Stream.of(BYTES, CHARS).map(KeyText::ofItem)).isEqualTo(both);
+		assertThat(Stream.of(BYTES, CHARS).map(KeyFormatter::ofItem)).isEqualTo(both);
 	}
 
 	@Test
@@ -111,7 +111,7 @@ class ArrayKeysTests {
 			assertThatExceptionOfType(IllegalLockKeyException.class).isThrownBy(() -> keys(empty))
 				.withMessageContaining("An empty array cannot be a key");
 		}
-		assertThatIllegalArgumentException().isThrownBy(() -> KeyText.ofItem(new byte[0]));
+		assertThatIllegalArgumentException().isThrownBy(() -> KeyFormatter.ofItem(new byte[0]));
 	}
 
 	@Test

@@ -25,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 /**
- * Tests for {@link KeyExpression} and {@link KeySyntax}.
+ * Tests for {@link KeyExpression} and {@link KeySyntaxCheck}.
  */
 class KeyExpressionTests {
 

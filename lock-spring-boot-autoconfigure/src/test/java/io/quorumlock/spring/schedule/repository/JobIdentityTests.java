@@ -7,7 +7,7 @@ import java.util.List;
 
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnMissed;
-import io.quorumlock.spring.schedule.stored.ScheduleLog;
+import io.quorumlock.spring.schedule.stored.ScheduleInForce;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import org.junit.jupiter.api.Test;
@@ -62,14 +62,14 @@ class JobIdentityTests {
 			a b c a | false | 3 | false | an old schedule that comes back
 			""")
 	void scheduleIsInForceSince(String starts, boolean wasDue, int hour, boolean isFirst, String what) {
-		ScheduleLog log = null;
+		ScheduleInForce inForce = null;
 		Instant now = NOON;
 		for (String schedule : List.of(starts.split(" "))) {
-			log = ScheduleLog.after(log, schedule, now, (since) -> wasDue);
+			inForce = ScheduleInForce.after(inForce, schedule, now, (since) -> wasDue);
 			now = now.plus(Duration.ofHours(1));
 		}
-		assertThat(log.current().since()).isEqualTo(NOON.plus(Duration.ofHours(hour)));
-		assertThat(log.current().isFirst()).isEqualTo(isFirst);
+		assertThat(inForce.current().since()).isEqualTo(NOON.plus(Duration.ofHours(hour)));
+		assertThat(inForce.current().isFirst()).isEqualTo(isFirst);
 	}
 
 	private static JobDefinition job(String explicitName, String cron, String zone) {

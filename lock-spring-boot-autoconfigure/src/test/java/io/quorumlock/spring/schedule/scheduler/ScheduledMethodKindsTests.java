@@ -117,7 +117,8 @@ class ScheduledMethodKindsTests {
 
 	@Test
 	void methodWithParametersRunsEverywhereAndSaysSo() throws ClassNotFoundException {
-		try (Warnings warnings = new Warnings(Class.forName("io.quorumlock.spring.schedule.run.TasksInCode"))) {
+		try (Warnings warnings = new Warnings(
+				Class.forName("io.quorumlock.spring.schedule.run.ProgrammaticTaskDetector"))) {
 			for (int i = 0; i < 2; i++) {
 				this.deployment.start(Setup.BOOT, (context) -> {
 					context.register(Tasks.class);

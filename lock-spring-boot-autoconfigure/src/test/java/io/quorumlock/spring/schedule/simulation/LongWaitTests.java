@@ -8,7 +8,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.LeadershipGranted;
-import io.quorumlock.spring.leader.RoleGates;
+import io.quorumlock.spring.leader.LeaderWorkShutdown;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -142,7 +142,7 @@ class LongWaitTests extends AbstractScenarioTests {
 
 	private static List<String> shown(Instance instance, String bean) {
 		return instance.call(() -> bean.equals(OF_JOBS) ? instance.bean(JobCoordinator.class).describeLongWaits()
-				: instance.bean(RoleGates.class).waits().describe());
+				: instance.bean(LeaderWorkShutdown.class).waits().describe());
 	}
 
 	private static List<String> warnings(Instance instance) {

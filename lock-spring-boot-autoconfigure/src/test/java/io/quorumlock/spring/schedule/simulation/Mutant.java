@@ -38,11 +38,11 @@ enum Mutant {
 
 	NOTHING_IS_OVERDUE("timing.JobTiming#overdue", FixedValue.nullValue(), "Overdue", JobKind.REMINDERS, Fault.OUTAGE),
 
-	SCHEDULE_APPLIES_TO_THE_PAST("repository.ScheduleRegister#inForceSince", FixedValue.nullValue(), "Past",
+	SCHEDULE_APPLIES_TO_THE_PAST("repository.ScheduleRecorder#inForceSince", FixedValue.nullValue(), "Past",
 			JobKind.INVOICES, Fault.RESCHEDULE),
 
-	JOB_IS_KNOWN_BY_ITS_CLASS("repository.JobRepository#identifyBy", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
-			Fault.RENAME),
+	JOB_IS_KNOWN_BY_ITS_CLASS("repository.JobStateRepository#identifyBy", StubMethod.INSTANCE, "Twice",
+			JobKind.INVOICES, Fault.RENAME),
 
 	PAUSE_LETS_QUEUED_ITEMS_RUN("item.ItemQueue#mayBegin", FixedValue.value(true), "Pause", JobKind.POLL, Fault.PAUSE),
 
@@ -55,8 +55,8 @@ enum Mutant {
 	REFRESH_APPLIES_TO_THE_PAST("polling.CurrentSchedule#renewRegister", StubMethod.INSTANCE, "Past", JobKind.INVOICES,
 			Fault.REFRESH),
 
-	REFRESH_KEEPS_THE_PREVIOUS_KEYS("repository.JobRepository#follow", StubMethod.INSTANCE, "Twice", JobKind.INVOICES,
-			Fault.REFRESH, Fault.RENAME),
+	REFRESH_KEEPS_THE_PREVIOUS_KEYS("repository.JobStateRepository#follow", StubMethod.INSTANCE, "Twice",
+			JobKind.INVOICES, Fault.REFRESH, Fault.RENAME),
 
 	RUNS_ARE_LOST_WITH_THE_LOCKS("simulation.SimulatedStore#keepsRuns", FixedValue.value(false), "Forgotten",
 			JobKind.INVOICES, Fault.BLACKOUT),

@@ -24,7 +24,7 @@ import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
-import io.quorumlock.spring.time.LockCallbacks;
+import io.quorumlock.spring.time.CallbackThreads;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
 
@@ -172,8 +172,8 @@ class SimulatedApplication {
 		}
 
 		@Bean
-		LockCallbacks simulatedCallbacks(Instance instance) {
-			return new LockCallbacks((task) -> instance.process().start("lock-callback-", task), () -> {
+		CallbackThreads simulatedCallbacks(Instance instance) {
+			return new CallbackThreads((task) -> instance.process().start("lock-callback-", task), () -> {
 			});
 		}
 

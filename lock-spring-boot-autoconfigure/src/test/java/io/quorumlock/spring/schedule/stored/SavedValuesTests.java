@@ -75,7 +75,7 @@ class SavedValuesTests {
 			assertThat(RunHistory.of(Optional.of(saved(anyText()))).runs()).isEmpty();
 			assertThat(JobPause.read(saved(anyText() + "x"), NOW)).isNotNull();
 			assertThat(RoundProgress.read(anyText())).isNull();
-			assertThat(ScheduleLog.read(anyText())).isNull();
+			assertThat(ScheduleInForce.read(anyText())).isNull();
 			assertThat(PauseCommand.read("x" + anyText())).isNull();
 			assertThat(ItemRecord.parse("1 2 3 0 a\nx" + anyText()).attempt()).isNull();
 		}
@@ -126,15 +126,15 @@ class SavedValuesTests {
 
 	@Test
 	void commandsAndSchedulesAreReadAsTheyWereSaved() {
-		ScheduleLog log = null;
+		ScheduleInForce inForce = null;
 		for (int i = 0; i < 300; i++) {
 			Instant time = NOW.plusMillis(this.random.nextInt());
 			PauseCommand command = new PauseCommand(time.toEpochMilli(),
 					this.random.nextBoolean() ? JobPause.NONE : new JobPause(time, null, "pod " + i).text());
 			assertThat(PauseCommand.read(command.text())).isEqualTo(command);
-			log = ScheduleLog.after(log, ShortDigest.of("" + this.random.nextInt(3)), time,
+			inForce = ScheduleInForce.after(inForce, ShortDigest.of("" + this.random.nextInt(3)), time,
 					(since) -> this.random.nextBoolean());
-			assertThat(ScheduleLog.read(log.text())).isEqualTo(log);
+			assertThat(ScheduleInForce.read(inForce.text())).isEqualTo(inForce);
 		}
 	}
 

@@ -61,7 +61,7 @@ internal class NonNullResultTests {
 
 	@Test
 	fun startupWarnsOnceForEachFunction() {
-		Warnings(Class.forName("io.quorumlock.spring.method.call.KotlinResult")).use { warnings ->
+		Warnings(Class.forName("io.quorumlock.spring.method.call.KotlinNullability")).use { warnings ->
 			ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(AopAutoConfiguration::class.java, LockAutoConfiguration::class.java))
 				.withUserConfiguration(FakeLockManager::class.java, FakeLeaderElection::class.java, Started::class.java)

@@ -65,7 +65,7 @@ internal class SuspendingAdviceTests {
 	fun lockWithinAReactiveTransactionCausesAWarning() {
 		runner.run { context ->
 			val jobs = context.getBean(Jobs::class.java)
-			Warnings(Class.forName("io.quorumlock.spring.transaction.ReactiveTransactions")).use { warnings ->
+			Warnings(Class.forName("io.quorumlock.spring.transaction.ReactiveTransactionWarning")).use { warnings ->
 				runBlocking { jobs.transactional() }
 				runBlocking { jobs.inTransaction { jobs.keys(listOf(7)) { Lease.current() } } }
 				assertThat(warnings.messages().single()).contains("Jobs.keys takes lock 'job'")

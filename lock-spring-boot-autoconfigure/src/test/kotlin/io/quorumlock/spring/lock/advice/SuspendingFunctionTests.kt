@@ -87,7 +87,7 @@ internal class SuspendingFunctionTests {
 	@Test
 	fun observedFunctionRunsWithoutItsLock() {
 		val blocks = mutableListOf<LockWouldHaveBlocked>()
-		val observed = LockedProxies.observeMode(locks, target, BlockReports({ blocks.add(it) }, Ticker.system()))
+		val observed = LockedProxies.observeMode(locks, target, WouldHaveBlockedReporter({ blocks.add(it) }, Ticker.system()))
 		locks.heldElsewhere(JOB)
 		target.finish.complete(Unit)
 		assertThat(runBlocking { observed.run("a") }).isEqualTo("a done")
@@ -99,7 +99,7 @@ internal class SuspendingFunctionTests {
 	@Test
 	fun observedFunctionReturnsItsResultAfterALoss() {
 		val blocks = mutableListOf<LockWouldHaveBlocked>()
-		val observed = LockedProxies.observeMode(locks, target, BlockReports({ blocks.add(it) }, Ticker.system()))
+		val observed = LockedProxies.observeMode(locks, target, WouldHaveBlockedReporter({ blocks.add(it) }, Ticker.system()))
 		target.finish.complete(Unit)
 		target.beforeEnd = { locks.lastLease().lose() }
 		assertThat(runBlocking { observed.run("a") }).isEqualTo("a done")

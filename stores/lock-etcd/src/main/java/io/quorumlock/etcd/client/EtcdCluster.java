@@ -26,8 +26,8 @@ import org.slf4j.LoggerFactory;
  * A frozen member gives no sign, and a request that a follower has forwarded to a dead
  * leader is lost without an error. A short timeout would find both, but would also fail
  * all requests to a slow cluster. So a request that takes long makes this class probe all
- * members. It gives up early only if the {@link MemberSurvey} shows that another attempt
- * would do better.
+ * members. It gives up early only if the {@link EtcdMemberProbes} shows that another
+ * attempt would do better.
  */
 final class EtcdCluster implements AutoCloseable {
 
@@ -199,7 +199,7 @@ final class EtcdCluster implements AutoCloseable {
 	/** Sends the probes of one survey. */
 	private final class Probes implements AutoCloseable {
 
-		private final MemberSurvey survey = new MemberSurvey(EtcdCluster.this.settings.members());
+		private final EtcdMemberProbes survey = new EtcdMemberProbes(EtcdCluster.this.settings.members());
 
 		private final Map<URI, Future<?>> sent = new HashMap<>();
 

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.jdbc.store.LeaseStore;
-import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.LockedRowTracker;
 import io.quorumlock.jdbc.store.ReadWriteSplittingException;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.UnconfirmedCommitException;
@@ -40,7 +40,7 @@ final class BatchRunner {
 
 	private final LeaseStore store;
 
-	private final LockedRows lockedRows;
+	private final LockedRowTracker lockedRows;
 
 	private final FailureLog failures;
 
@@ -57,8 +57,8 @@ final class BatchRunner {
 	 * @param storeTimeout how long to repeat statements that time out although no row of
 	 * a name is locked
 	 */
-	BatchRunner(JdbcConnection connection, LeaseStore store, LockedRows lockedRows, FailureLog failures, Ticker ticker,
-			Duration storeTimeout) {
+	BatchRunner(JdbcConnection connection, LeaseStore store, LockedRowTracker lockedRows, FailureLog failures,
+			Ticker ticker, Duration storeTimeout) {
 		this.connection = connection;
 		this.store = store;
 		this.lockedRows = lockedRows;
@@ -92,7 +92,7 @@ final class BatchRunner {
 				this.connection.saveBackoff().begin(ex, requests);
 			}
 			catch (SQLException ex) {
-				if (LockedRows.isTimeout(ex)) {
+				if (LockedRowTracker.isTimeout(ex)) {
 					timedOut = true;
 					if (++this.timeouts >= MIN_TIMEOUTS && this.ticker.nanos() - this.giveUpAt >= 0) {
 						refuse(requests, new Answer.Failed(this.connection.noteLockedTables()));
@@ -124,8 +124,9 @@ final class BatchRunner {
 		List<PendingOperation> open = requests.stream().filter(PendingOperation::isOpen).toList();
 		if (open.size() <= 1 || ++this.splits > MAX_SPLITS) {
 			this.failures.failed(Level.WARN, "running lock operations", failure);
-			refuse(open, new Answer.Failed("refused: SQL state " + failure.getSQLState() + ServerMessage.of(failure)
-					+ ". Look up that state in the manual of the database, and read its log"));
+			refuse(open,
+					new Answer.Failed("refused: SQL state " + failure.getSQLState() + ServerMessageExtractor.of(failure)
+							+ ". Look up that state in the manual of the database, and read its log"));
 			return;
 		}
 		answer(open.subList(0, open.size() / 2));

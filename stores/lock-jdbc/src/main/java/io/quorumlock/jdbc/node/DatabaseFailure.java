@@ -11,7 +11,7 @@ import javax.net.ssl.SSLPeerUnverifiedException;
 import io.quorumlock.jdbc.store.AmbiguousTablesException;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
-import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.LockedRowTracker;
 import io.quorumlock.jdbc.store.MissingKeysException;
 import io.quorumlock.jdbc.store.ReadWriteSplittingException;
 import io.quorumlock.jdbc.store.Schema;
@@ -87,7 +87,7 @@ final class DatabaseFailure {
 		if (failure instanceof ReadWriteSplittingException) {
 			return new NodeProblem(Kind.REPLICA, String.valueOf(failure.getMessage()));
 		}
-		return describe(ServerMessage.origin(failure), wasReached);
+		return describe(ServerMessageExtractor.origin(failure), wasReached);
 	}
 
 	private static NodeProblem describe(SQLException failure, boolean wasReached) {
@@ -96,7 +96,7 @@ final class DatabaseFailure {
 				case "57P03" -> NodeProblem.unreachable("the database is starting or stopping");
 				case "57P01", "57P02", "57P05", "70100" ->
 					NodeProblem.unreachable("the database closed the connection");
-				default -> NodeProblem.unreachable("no connection to the database" + ServerMessage.of(failure)
+				default -> NodeProblem.unreachable("no connection to the database" + ServerMessageExtractor.of(failure)
 						+ (wasReached ? "" : ". Check its URL and the firewalls"));
 			};
 		}
@@ -104,12 +104,11 @@ final class DatabaseFailure {
 		if (refusal != null) {
 			return refusal;
 		}
-		return new NodeProblem(Kind.REFUSED,
-				(failure.getSQLState() == null)
-						? "the DataSource failed with " + root(failure) + ". The log has the "
-								+ "stack trace. One cause is a routing DataSource without a default target"
-						: "the database answered with SQL state " + failure.getSQLState() + ServerMessage.of(failure)
-								+ ". Look up that state in the manual of the database, and read its log");
+		return new NodeProblem(Kind.REFUSED, (failure.getSQLState() == null)
+				? "the DataSource failed with " + root(failure) + ". The log has the "
+						+ "stack trace. One cause is a routing DataSource without a default target"
+				: "the database answered with SQL state " + failure.getSQLState() + ServerMessageExtractor.of(failure)
+						+ ". Look up that state in the manual of the database, and read its log");
 	}
 
 	/**
@@ -117,7 +116,7 @@ final class DatabaseFailure {
 	 * Such a failure ends without any change to the settings.
 	 */
 	static boolean isOutage(SQLException failure) {
-		SQLException origin = ServerMessage.origin(failure);
+		SQLException origin = ServerMessageExtractor.origin(failure);
 		String state = String.valueOf(origin.getSQLState());
 		return (state.startsWith("08") || ENDED.contains(state) || MYSQL_ENDED.contains(origin.getErrorCode()))
 				&& refusal(origin) == null;
@@ -127,7 +126,7 @@ final class DatabaseFailure {
 	private static @Nullable NodeProblem refusal(SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());
 		int code = failure.getErrorCode();
-		String words = ServerMessage.of(failure);
+		String words = ServerMessageExtractor.of(failure);
 		if (isReadOnly(failure)) {
 			return new NodeProblem(Kind.REPLICA, "the database is read-only" + words
 					+ ". Connect to the primary server, and without the option 'readOnly'");
@@ -182,7 +181,7 @@ final class DatabaseFailure {
 
 	/** Whether a statement has given up waiting for a lock, and can be repeated. */
 	static boolean isLocked(SQLException failure) {
-		return LockedRows.isTimeout(failure) && !isOutage(failure);
+		return LockedRowTracker.isTimeout(failure) && !isOutage(failure);
 	}
 
 	/**
@@ -190,7 +189,7 @@ final class DatabaseFailure {
 	 * restore, and will succeed when that has ended.
 	 */
 	static boolean mayPass(SQLException failure) {
-		return LockedRows.isTimeout(failure) || isRolledBack(failure) || lacksKeys(failure)
+		return LockedRowTracker.isTimeout(failure) || isRolledBack(failure) || lacksKeys(failure)
 				|| Schema.isMissing(failure);
 	}
 

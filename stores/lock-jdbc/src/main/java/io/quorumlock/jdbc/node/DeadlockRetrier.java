@@ -3,7 +3,7 @@ package io.quorumlock.jdbc.node;
 import java.sql.SQLException;
 import java.time.Duration;
 
-import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.LockedRowTracker;
 import io.quorumlock.time.Ticker;
 
 /**
@@ -34,7 +34,7 @@ final class DeadlockRetrier {
 				return statements.run();
 			}
 			catch (SQLException ex) {
-				if (deadlocks == MAX_DEADLOCKS || LockedRows.isTimeout(ex) || !DatabaseFailure.isRolledBack(ex)) {
+				if (deadlocks == MAX_DEADLOCKS || LockedRowTracker.isTimeout(ex) || !DatabaseFailure.isRolledBack(ex)) {
 					throw ex;
 				}
 			}

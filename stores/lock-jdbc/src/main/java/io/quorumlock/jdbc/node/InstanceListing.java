@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.jdbc.store.InstanceRows;
-import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.LockedRowTracker;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.time.Ticker;
 import org.slf4j.event.Level;
@@ -49,7 +49,7 @@ final class InstanceListing {
 			return Optional.of(this.instances.residents(namespace));
 		}
 		catch (SQLException ex) {
-			if (DatabaseFailure.isOutage(ex) && !LockedRows.isTimeout(ex)) {
+			if (DatabaseFailure.isOutage(ex) && !LockedRowTracker.isTimeout(ex)) {
 				throw ex;
 			}
 			this.pausedUntil = this.ticker.nanos() + PAUSE_NANOS;

@@ -6,10 +6,10 @@ import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.InstanceRows;
-import io.quorumlock.jdbc.store.TableLock;
+import io.quorumlock.jdbc.store.TableLockDetector;
 import io.quorumlock.node.set.BlockedRegistryException;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +35,7 @@ final class InstanceRegistry {
 
 	private final InstanceRows instances;
 
-	private final TableLock lock;
+	private final TableLockDetector lock;
 
 	private final DeadlockRetrier retrier;
 
@@ -110,7 +110,7 @@ final class InstanceRegistry {
 	 * @throws BlockedRegistryException if this instance has registered before, and would
 	 * now have to wait
 	 */
-	RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) throws SQLException {
+	RegisteredPeers meet(RegisteredLockManager self, String identity, @Nullable PeerNodeSet own) throws SQLException {
 		boolean writes = own != null;
 		if (!this.hasRegistered) {
 			RegisteredPeers peers = runUntilDeadline(() -> ask(self, identity, own));
@@ -132,7 +132,8 @@ final class InstanceRegistry {
 		throw new BlockedRegistryException(this.blockedReason);
 	}
 
-	private RegisteredPeers ask(Member self, String identity, @Nullable PeerNodeSet own) throws SQLException {
+	private RegisteredPeers ask(RegisteredLockManager self, String identity, @Nullable PeerNodeSet own)
+			throws SQLException {
 		String stored = this.instances.identify(identity);
 		if (own != null) {
 			this.instances.register(self, own);

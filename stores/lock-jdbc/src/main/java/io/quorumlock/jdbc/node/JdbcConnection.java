@@ -12,10 +12,10 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.DurableValueCopies;
 import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.LeaseStore;
-import io.quorumlock.jdbc.store.LockedRows;
-import io.quorumlock.jdbc.store.LoggedValues;
+import io.quorumlock.jdbc.store.LockedRowTracker;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.jdbc.store.RollCallParticipant;
 import io.quorumlock.jdbc.store.SessionOverrides;
@@ -27,8 +27,8 @@ import io.quorumlock.jdbc.store.UnknownFormatException;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.node.worker.WorkerConnection;
@@ -69,7 +69,7 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final LeaseStore store;
 
-	private final LockedRows lockedRows;
+	private final LockedRowTracker lockedRows;
 
 	private final DeadlockRetrier retrier;
 
@@ -89,7 +89,7 @@ final class JdbcConnection implements WorkerConnection {
 
 	private final SaveBackoff saveBackoff;
 
-	private final @Nullable LoggedValues loggedValues;
+	private final @Nullable DurableValueCopies loggedValues;
 
 	private long usedAt;
 
@@ -108,7 +108,7 @@ final class JdbcConnection implements WorkerConnection {
 		NodeRules rules = new NodeRules(settings.maxClockSkew(), settings.fenceRetention());
 		this.tables = SqlLeaseTables.on(connection, this.dialect, settings.tablePrefix(), rules, participant);
 		this.store = new LeaseStore(this.tables, rules);
-		this.lockedRows = new LockedRows(this.tables, ticker::nanos);
+		this.lockedRows = new LockedRowTracker(this.tables, ticker::nanos);
 		this.retrier = new DeadlockRetrier(ticker, settings.silence());
 		this.registry = new InstanceRegistry(this.tables.instances(), this.dialect, settings.tablePrefix(),
 				this.retrier, ticker);
@@ -348,7 +348,8 @@ final class JdbcConnection implements WorkerConnection {
 	 * The tables of version 0.2 lack the table of instances, so nobody is found there.
 	 */
 	@Override
-	public RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) throws SQLException {
+	public RegisteredPeers meet(RegisteredLockManager self, String identity, @Nullable PeerNodeSet own)
+			throws SQLException {
 		if (!this.hasInstances) {
 			return new RegisteredPeers(InstanceRows.NO_IDENTITY, List.of());
 		}
@@ -358,12 +359,12 @@ final class JdbcConnection implements WorkerConnection {
 	}
 
 	@Override
-	public Optional<Map<String, Duration>> members(Member self) throws SQLException {
+	public Optional<Map<String, Duration>> members(RegisteredLockManager self) throws SQLException {
 		return this.hasInstances ? this.listing.read(self.namespace()) : Optional.of(Map.of());
 	}
 
 	@Override
-	public void withdraw(Member self) throws SQLException {
+	public void withdraw(RegisteredLockManager self) throws SQLException {
 		if (this.hasInstances) {
 			this.tables.instances().remove(self);
 		}

@@ -14,7 +14,7 @@ import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.NameColumn;
+import io.quorumlock.jdbc.store.NameColumnCodec;
 import io.quorumlock.jdbc.store.PostgresDriver;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.node.Incarnation;
@@ -145,7 +145,7 @@ final class PostgresNotifications {
 			while (!this.closed) {
 				int before = listening.size();
 				for (String channel : this.channels.keySet()) {
-					if (listening.put(NameColumn.channel(channel), channel) == null) {
+					if (listening.put(NameColumnCodec.channel(channel), channel) == null) {
 						listen(opened, channel);
 					}
 				}
@@ -200,7 +200,7 @@ final class PostgresNotifications {
 			String channel = listening.get(each.getName());
 			Consumer<String> messages = (channel != null) ? this.channels.get(channel) : null;
 			if (messages != null) {
-				this.thread.later(() -> messages.accept(NameColumn.unescape(each.getParameter())));
+				this.thread.later(() -> messages.accept(NameColumnCodec.unescape(each.getParameter())));
 			}
 		}
 	}

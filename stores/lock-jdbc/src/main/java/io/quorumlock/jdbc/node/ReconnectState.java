@@ -20,7 +20,7 @@ final class ReconnectState {
 	/** A table lock that is met after this long without one is warned of again. */
 	private static final long CALM_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-	private final ValueTableLog valueTableLog;
+	private final ValueTableProblemLogger valueTableLog;
 
 	private final RestoreDetector restoreDetector;
 
@@ -35,12 +35,12 @@ final class ReconnectState {
 
 	ReconnectState(String node, String prefix, Ticker ticker) {
 		this.failoverLog = new FailoverLog(node, ticker);
-		this.valueTableLog = new ValueTableLog(prefix);
+		this.valueTableLog = new ValueTableProblemLogger(prefix);
 		this.restoreDetector = new RestoreDetector(prefix, ticker);
 		this.ticker = ticker;
 	}
 
-	ValueTableLog valueTableLog() {
+	ValueTableProblemLogger valueTableLog() {
 		return this.valueTableLog;
 	}
 

@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.PrimaryKeyCheck;
 import io.quorumlock.jdbc.store.Schema;
-import io.quorumlock.jdbc.store.TableKeys;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.time.Ticker;
@@ -83,10 +83,10 @@ final class RestoreDetector {
 	}
 
 	/** Fails while a restore seems to be running, or if one has damaged the tables. */
-	void requireNoRestore(Connection connection, Dialect dialect, TableKeys keys) throws SQLException {
+	void requireNoRestore(Connection connection, Dialect dialect, PrimaryKeyCheck keys) throws SQLException {
 		List<String> keyless = keys.missing();
 		logIfLasting(keyless.isEmpty() ? "" : keys.repair(keyless));
-		TableKeys.requireNoneIn(keyless);
+		PrimaryKeyCheck.requireNoneIn(keyless);
 		requireNoDroppedTables(connection, dialect);
 	}
 

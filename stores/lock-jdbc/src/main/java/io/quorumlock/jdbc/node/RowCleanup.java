@@ -2,9 +2,9 @@ package io.quorumlock.jdbc.node;
 
 import java.sql.SQLException;
 
-import io.quorumlock.jdbc.store.LoggedValues;
-import io.quorumlock.jdbc.store.TableLock;
-import io.quorumlock.jdbc.store.UnusedRows;
+import io.quorumlock.jdbc.store.DurableValueCopies;
+import io.quorumlock.jdbc.store.TableLockDetector;
+import io.quorumlock.jdbc.store.UnusedRowCleaner;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.worker.WorkerConnection.Purged;
 import org.jspecify.annotations.Nullable;
@@ -22,16 +22,16 @@ final class RowCleanup {
 	 */
 	private static final int FIRST_PAGES = 4;
 
-	private final UnusedRows unusedRows;
+	private final UnusedRowCleaner unusedRows;
 
-	private final @Nullable LoggedValues loggedValues;
+	private final @Nullable DurableValueCopies loggedValues;
 
-	private final ValueTableLog valueTableLog;
+	private final ValueTableProblemLogger valueTableLog;
 
 	private final FailureLog failures;
 
-	RowCleanup(UnusedRows unusedRows, @Nullable LoggedValues loggedValues, ValueTableLog valueTableLog,
-			FailureLog failures) {
+	RowCleanup(UnusedRowCleaner unusedRows, @Nullable DurableValueCopies loggedValues,
+			ValueTableProblemLogger valueTableLog, FailureLog failures) {
 		this.unusedRows = unusedRows;
 		this.loggedValues = loggedValues;
 		this.valueTableLog = valueTableLog;
@@ -74,7 +74,7 @@ final class RowCleanup {
 		if (this.loggedValues == null || !this.loggedValues.table().isUsable()) {
 			return null;
 		}
-		TableLock lock = this.loggedValues.table().lock();
+		TableLockDetector lock = this.loggedValues.table().lock();
 		try {
 			return lock.blocksWrites() ? null : this.loggedValues.reconcile(after);
 		}

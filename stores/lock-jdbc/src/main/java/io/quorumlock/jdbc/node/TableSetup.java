@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
-import io.quorumlock.jdbc.store.ForeignTables;
+import io.quorumlock.jdbc.store.ForeignTableFinder;
 import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
@@ -90,7 +90,7 @@ final class TableSetup {
 	}
 
 	private void requireOwnTables() throws SQLException {
-		this.foreign = ForeignTables.find(this.connection, this.dialect, this.settings.tablePrefix());
+		this.foreign = ForeignTableFinder.find(this.connection, this.dialect, this.settings.tablePrefix());
 		for (String table : this.foreign) {
 			if (ESSENTIAL.contains(table)) {
 				throw new ForeignTableException(this.settings.tablePrefix() + table, null);

@@ -86,7 +86,7 @@ final class ClientTimeout {
 			statement.execute();
 		}
 		catch (SQLException ex) {
-			throw (timeout.end() && !FenceBlockers.isTimeout(ex))
+			throw (timeout.end() && !FenceBlockerFinder.isTimeout(ex))
 					? new SQLTimeoutException(ex.getMessage(), ex.getSQLState(), ex.getErrorCode(), ex) : ex;
 		}
 		finally {

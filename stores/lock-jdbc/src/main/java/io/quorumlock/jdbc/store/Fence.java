@@ -79,7 +79,7 @@ public final class Fence {
 			requireTable(connection, SETUP_SECONDS);
 		}
 		catch (SQLException ex) {
-			if (!Schema.isMissing(ex) && !FenceBlockers.isTimeout(ex)) {
+			if (!Schema.isMissing(ex) && !FenceBlockerFinder.isTimeout(ex)) {
 				throw ex;
 			}
 			// On PostgreSQL, a failed statement aborts the transaction
@@ -104,7 +104,7 @@ public final class Fence {
 
 	/** Fails unless the table exists and has our columns. */
 	private void requireTable(Connection connection, int seconds) throws SQLException {
-		new FenceEntry(named("lock_fence"), connection, State.RUNNING, seconds)
+		new FenceTableCheck(named("lock_fence"), connection, State.RUNNING, seconds)
 			.query("select token from lock_fence where name = ? and raised_at is not null", List.of(""));
 	}
 
@@ -119,7 +119,7 @@ public final class Fence {
 		}
 		catch (SQLException ex) {
 			// Only on MySQL does the lookup wait for the table, and a locked table exists
-			if (Dialect.of(connection) != Dialect.MYSQL || !FenceBlockers.isTimeout(ex)) {
+			if (Dialect.of(connection) != Dialect.MYSQL || !FenceBlockerFinder.isTimeout(ex)) {
 				throw ex;
 			}
 			return connection.getCatalog();
@@ -151,8 +151,8 @@ public final class Fence {
 
 	Outcome enter(String table, Connection connection, State state, String name, long token, int seconds)
 			throws SQLException {
-		Outcome outcome = enter(new FenceEntry(table, connection, state, seconds), NameColumn.of(name, connection),
-				token);
+		Outcome outcome = enter(new FenceTableCheck(table, connection, state, seconds),
+				NameColumnCodec.of(name, connection), token);
 		if (outcome == null) {
 			throw keptChanging(name);
 		}
@@ -160,7 +160,7 @@ public final class Fence {
 	}
 
 	/** Enters one row. Returns {@code null} if other transactions keep changing it. */
-	@Nullable Outcome enter(FenceEntry entry, String key, long token) throws SQLException {
+	@Nullable Outcome enter(FenceTableCheck entry, String key, long token) throws SQLException {
 		String table = entry.table();
 		State state = entry.state();
 		for (int i = 0; i < MAX_TRIES; i++) {
@@ -191,15 +191,15 @@ public final class Fence {
 
 	/** Whether {@link #tryEnter} may be called. */
 	boolean canTry(FenceTable table, Connection connection, State state, String name, long token) throws SQLException {
-		return Dialect.of(connection) != Dialect.H2
-				&& (state != State.ONE_OF_SEVERAL || isRaised(table.sql(), NameColumn.of(name, connection), token));
+		return Dialect.of(connection) != Dialect.H2 && (state != State.ONE_OF_SEVERAL
+				|| isRaised(table.sql(), NameColumnCodec.of(name, connection), token));
 	}
 
 	/** Does the work of {@link FenceRows#tryEnter} for a single row. */
 	Optional<Outcome> tryEnter(FenceTable table, String before, Connection connection, State state, String name,
 			long token, int seconds) throws SQLException {
-		FenceEntry entry = new FenceEntry(table.sql(), connection, state, seconds);
-		String key = NameColumn.of(name, connection);
+		FenceTableCheck entry = new FenceTableCheck(table.sql(), connection, state, seconds);
+		String key = NameColumnCodec.of(name, connection);
 		if (state == State.ONE_OF_SEVERAL || isRaised(table.sql(), key, token)) {
 			return Optional.ofNullable(read(entry, guard(entry, table, before), key, token, false));
 		}
@@ -210,7 +210,7 @@ public final class Fence {
 		return Optional.ofNullable(read(entry, guard(entry, table, ""), key, token, true));
 	}
 
-	FenceGuard guard(FenceEntry entry, FenceTable table, String before) {
+	FenceGuard guard(FenceTableCheck entry, FenceTable table, String before) {
 		if (namesSchema()) {
 			return new FenceGuard(before, "", List.of());
 		}
@@ -221,8 +221,8 @@ public final class Fence {
 	}
 
 	/** Like {@link #compare}, and remembers a token with which the transaction enters. */
-	private @Nullable Outcome read(FenceEntry entry, FenceGuard guard, String key, long token, boolean setsSavepoint)
-			throws SQLException {
+	private @Nullable Outcome read(FenceTableCheck entry, FenceGuard guard, String key, long token,
+			boolean setsSavepoint) throws SQLException {
 		Outcome outcome = compare(entry, guard, key, token);
 		if (outcome == Outcome.ENTERED) {
 			noteRaised(entry.table(), key, token);
@@ -237,7 +237,8 @@ public final class Fence {
 	 * Locks the row and compares its token with the given token.
 	 * @return the outcome, or {@code null} if the token has yet to be raised
 	 */
-	static @Nullable Outcome compare(FenceEntry entry, FenceGuard guard, String key, long token) throws SQLException {
+	static @Nullable Outcome compare(FenceTableCheck entry, FenceGuard guard, String key, long token)
+			throws SQLException {
 		List<Long> found = entry.query(guard.before() + "select token from lock_fence where name = ?"
 				+ (guard.condition().isEmpty() ? "" : " and " + guard.condition())
 				+ ((entry.state() == State.ONE_OF_SEVERAL) ? entry.dialect().shared() : entry.dialect().sharedRow()),
@@ -273,7 +274,7 @@ public final class Fence {
 	@SuppressWarnings("try")
 	public static void rollBackTheRest(Connection connection) throws SQLException {
 		try (PostgresAutosave ignored = PostgresAutosave.suspend(connection, Dialect.of(connection))) {
-			PlainSql.execute(connection, "rollback to savepoint " + FenceEntry.BEGINNING);
+			PlainSql.execute(connection, "rollback to savepoint " + FenceTableCheck.BEGINNING);
 		}
 		connection.commit();
 	}
@@ -301,7 +302,7 @@ public final class Fence {
 	 * Raises the row to the given token. Returns {@code false} if the row was not raised,
 	 * or if the update count does not prove that it was.
 	 */
-	static boolean raise(FenceEntry entry, FenceGuard guard, String key, long token) throws SQLException {
+	static boolean raise(FenceTableCheck entry, FenceGuard guard, String key, long token) throws SQLException {
 		String row = guard.condition().isEmpty() ? "values (?, ?)" : "select ?, ?"
 				+ ((entry.dialect() == Dialect.POSTGRESQL) ? "" : " from dual") + " where " + guard.condition();
 		return switch (entry.dialect()) {
@@ -309,7 +310,7 @@ public final class Fence {
 					guard.before() + "insert into lock_fence as f (token, name) " + row + " on conflict (name) "
 							+ "do update set token = excluded.token, raised_at = current_timestamp "
 							+ "where f.token < excluded.token"
-							+ ((entry.state() == State.NEW) ? "; " + FenceEntry.SET_SAVEPOINT : ""),
+							+ ((entry.state() == State.NEW) ? "; " + FenceTableCheck.SET_SAVEPOINT : ""),
 					guard.after(token, key)) > 0;
 			// One statement: with two, transactions would lock the gap for a new name and
 			// block each other there
@@ -326,7 +327,7 @@ public final class Fence {
 		};
 	}
 
-	private static boolean insert(FenceEntry entry, String key, long token) throws SQLException {
+	private static boolean insert(FenceTableCheck entry, String key, long token) throws SQLException {
 		try {
 			return entry.change("insert into lock_fence (token, name) values (?, ?)", List.of(token, key)) > 0;
 		}

@@ -91,7 +91,8 @@ public final class FenceSweep {
 		if (!((claim != null) ? moveClaim(table, this.page) : table.insert(CLAIM, this.token))) {
 			return Step.ELSEWHERE;
 		}
-		FencePages claimed = (table.dialect() == Dialect.POSTGRESQL) ? new BlockPages() : new NamePages();
+		FencePages claimed = (table.dialect() == Dialect.POSTGRESQL) ? new BlockRangeFencePages()
+				: new NameRangeFencePages();
 		this.pages = claimed;
 		return delete(table, claimed);
 	}

@@ -19,7 +19,7 @@ class H2LeaseTables extends SqlLeaseTables {
 	@Override
 	public void limitWaits(boolean limited) throws SQLException {
 		if (limited) {
-			this.usualWaitMillis = H2LockTimeout.replace(this.runner.connection, LockedRows.WAIT_MILLIS);
+			this.usualWaitMillis = H2LockTimeout.replace(this.runner.connection, LockedRowTracker.WAIT_MILLIS);
 		}
 		else if (this.usualWaitMillis >= 0) {
 			H2LockTimeout.replace(this.runner.connection, this.usualWaitMillis);

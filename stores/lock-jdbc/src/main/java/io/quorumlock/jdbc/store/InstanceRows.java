@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegistryRules;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +43,7 @@ public final class InstanceRows {
 
 	private final String now;
 
-	private final TableLock lock;
+	private final TableLockDetector lock;
 
 	public InstanceRows(Connection connection, Dialect dialect, String prefix) {
 		this(new SqlRunner(connection, dialect, prefix));
@@ -51,11 +51,11 @@ public final class InstanceRows {
 
 	InstanceRows(SqlRunner runner) {
 		this.runner = runner;
-		this.lock = new TableLock(runner, "lock_instance");
+		this.lock = new TableLockDetector(runner, "lock_instance");
 		this.now = runner.dialect.clockMillis();
 	}
 
-	public TableLock lock() {
+	public TableLockDetector lock() {
 		return this.lock;
 	}
 
@@ -65,7 +65,7 @@ public final class InstanceRows {
 	 */
 	public Restorer limitWaits(int seconds) throws SQLException {
 		if (this.runner.dialect.isMySqlOrMariaDb()) {
-			MySqlWaits usual = MySqlWaits.limit(this.runner.connection, seconds);
+			MySqlLockTimeouts usual = MySqlLockTimeouts.limit(this.runner.connection, seconds);
 			return () -> usual.applyTo(this.runner.connection);
 		}
 		// The readers of H2 do not wait, and its writers wait for seconds only
@@ -123,7 +123,7 @@ public final class InstanceRows {
 	}
 
 	/** Writes or prolongs the entry of an instance for which this database votes. */
-	public void register(Member self, PeerNodeSet nodes) throws SQLException {
+	public void register(RegisteredLockManager self, PeerNodeSet nodes) throws SQLException {
 		write(self, (nodes.quorum() == 1) ? FORMAT : FORMAT + votes(nodes));
 	}
 
@@ -131,7 +131,7 @@ public final class InstanceRows {
 	 * Writes or renews the entry of an instance that keeps its locks in another store, so
 	 * that an instance that knows only this database notices the conflict.
 	 */
-	public void registerElsewhere(Member self, PeerNodeSet nodes) throws SQLException {
+	public void registerElsewhere(RegisteredLockManager self, PeerNodeSet nodes) throws SQLException {
 		if (RegistryRules.registersAsVisitor(nodes, storedIdentity())) {
 			write(self, ELSEWHERE + votes(nodes));
 		}
@@ -144,7 +144,7 @@ public final class InstanceRows {
 		return nodes.inFormat("").text();
 	}
 
-	private void write(Member self, String text) throws SQLException {
+	private void write(RegisteredLockManager self, String text) throws SQLException {
 		String expiry = this.now + " + " + self.lifetime().toMillis();
 		if (update(
 				"update lock_instance set format = ?, expires_at = " + expiry + " where namespace = ? and instance = ?",
@@ -162,7 +162,7 @@ public final class InstanceRows {
 		}
 		catch (SQLException ex) {
 			// A locked row must not keep this instance out. The next one tries again
-			if (!LockedRows.isTimeout(ex)) {
+			if (!LockedRowTracker.isTimeout(ex)) {
 				throw ex;
 			}
 		}
@@ -172,12 +172,12 @@ public final class InstanceRows {
 	 * Returns the last 200 characters of an instance's id. The column has no more room,
 	 * and the end of an id is what makes it unique.
 	 */
-	static String key(Member member) {
+	static String key(RegisteredLockManager member) {
 		return member.id().substring(Math.max(0, member.id().length() - 200));
 	}
 
 	private void insert(String text, String namespace, String instance, String expiry) throws SQLException {
-		new TableKeys(this.runner).require();
+		new PrimaryKeyCheck(this.runner).require();
 		try {
 			update("insert into lock_instance (format, namespace, instance, expires_at) values (?, coalesce(?, ' "
 					+ "'), ?, " + expiry + ")" + this.runner.dialect.unlessPresent(), text, namespace, instance);
@@ -189,7 +189,7 @@ public final class InstanceRows {
 		}
 	}
 
-	public void remove(Member self) throws SQLException {
+	public void remove(RegisteredLockManager self) throws SQLException {
 		update("delete from lock_instance where namespace = ? and instance = ?", self.namespace(), key(self));
 	}
 
@@ -197,7 +197,7 @@ public final class InstanceRows {
 	 * Returns the node sets that are registered in a namespace, by the ids of their
 	 * entries.
 	 */
-	public Map<String, PeerNodeSet> registered(Member self, String identity) throws SQLException {
+	public Map<String, PeerNodeSet> registered(RegisteredLockManager self, String identity) throws SQLException {
 		return nodeSets(self, identity, entries(self.namespace()));
 	}
 
@@ -219,7 +219,7 @@ public final class InstanceRows {
 	}
 
 	/** Returns the node sets that count for an instance that keeps its locks here. */
-	public List<PeerNodeSet> others(Member self, String identity) throws SQLException {
+	public List<PeerNodeSet> others(RegisteredLockManager self, String identity) throws SQLException {
 		return RegistryRules.RESIDENT.peers(self, registered(self, identity));
 	}
 
@@ -228,7 +228,7 @@ public final class InstanceRows {
 	 * grow with the number of instances. If an instance keeps its locks elsewhere, all
 	 * instances are returned, because its id then decides whether there is a conflict.
 	 */
-	public List<PeerNodeSet> representatives(Member self, String identity) throws SQLException {
+	public List<PeerNodeSet> representatives(RegisteredLockManager self, String identity) throws SQLException {
 		Map<String, String> entries = query(
 				"select min(instance), format from lock_instance where namespace = ? "
 						+ "and instance <> ? and expires_at > " + this.now + " group by format",
@@ -238,7 +238,8 @@ public final class InstanceRows {
 				needsAll ? registered(self, identity) : nodeSets(self, identity, entries));
 	}
 
-	private static Map<String, PeerNodeSet> nodeSets(Member self, String identity, Map<String, String> entries) {
+	private static Map<String, PeerNodeSet> nodeSets(RegisteredLockManager self, String identity,
+			Map<String, String> entries) {
 		Map<String, PeerNodeSet> nodeSets = new TreeMap<>();
 		// The reader must recognize its own entry even if the column has shortened its id
 		entries.forEach((id, text) -> nodeSets.put(id.equals(key(self)) ? self.id() : id, nodeSet(id, text, identity)));

@@ -93,11 +93,11 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	private final Map<Integer, String> bySize = new HashMap<>();
 
-	private final NamedStatements named;
+	private final MariaDbPreparedStatements named;
 
 	private final MySqlValueWriter valueWriter;
 
-	private @Nullable MySqlWaits usualWaits;
+	private @Nullable MySqlLockTimeouts usualWaits;
 
 	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix, NodeRules rules) throws SQLException {
 		super(connection, dialect, prefix);
@@ -107,13 +107,14 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		this.valueWriter = new MySqlValueWriter(this.runner, this.sql);
 		// Only on MariaDB: MySQL takes the parameters from variables, which costs a round
 		// trip
-		this.named = new NamedStatements(this.runner, dialect == Dialect.MARIADB);
+		this.named = new MariaDbPreparedStatements(this.runner, dialect == Dialect.MARIADB);
 		this.cachesCreateTime = dialect == Dialect.MYSQL;
 		this.started = dialect.startedSecond();
 		this.identity = dialect.process() + " as process, " + dialect.place() + " as place";
 		String now = dialect.clockMicros();
-		this.acquireOrRelease = ACQUIRE_OR_RELEASE.formatted(now, now + " div 1000 + " + MergedRows.retention(rules),
-				dialect.origin("m", "name", prefix), rules.maxSkewMicros(), dialect.shared(),
+		this.acquireOrRelease = ACQUIRE_OR_RELEASE.formatted(now,
+				now + " div 1000 + " + MergedStatementParameters.retention(rules), dialect.origin("m", "name", prefix),
+				rules.maxSkewMicros(), dialect.shared(),
 				CHANGES.stream()
 					.map((change) -> change.replaceFirst("(\\w+)=(.*)",
 							"lock_name.$1 = if(" + APPLIES + ", $2, lock_name.$1)"))
@@ -122,21 +123,21 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	@Override
 	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
-		MergedRows rows = new MergedRows(requests, this.runner);
+		MergedStatementParameters rows = new MergedStatementParameters(requests, this.runner);
 		int size = requests.size();
 		int count = merge(rows, connection);
 		if (count == 2 * size) {
 			return List.of();
 		}
-		return (count > 0)
-				? rows.notDone(prepareFor(size, MergedRows.READ + "in " + NameBatches.placeholders(size), rows.names))
+		return (count > 0) ? rows.notDone(
+				prepareFor(size, MergedStatementParameters.READ + "in " + NameBatches.placeholders(size), rows.names))
 				: requests;
 	}
 
 	@Override
 	public List<StoredState> acquireOrRead(List<Operation> acquires, long connection) throws SQLException {
-		return (merge(new MergedRows(acquires, this.runner), connection) == 2 * acquires.size()) ? List.of()
-				: readAll(acquires.stream().map(Operation::name).toList(), acquires.get(0).session());
+		return (merge(new MergedStatementParameters(acquires, this.runner), connection) == 2 * acquires.size())
+				? List.of() : readAll(acquires.stream().map(Operation::name).toList(), acquires.get(0).session());
 	}
 
 	@Override
@@ -154,7 +155,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	 * Runs the merged statement, and returns its count. A row that was changed counts
 	 * twice, and a row that was added or refused counts once at most.
 	 */
-	private int merge(MergedRows rows, long connection) throws SQLException {
+	private int merge(MergedStatementParameters rows, long connection) throws SQLException {
 		int size = rows.names.length;
 		List<Object> values = new ArrayList<>();
 		for (int i = 0; i < size; i++) {
@@ -189,7 +190,7 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	@Override
 	public void limitWaits(boolean limited) throws SQLException {
 		if (limited) {
-			this.usualWaits = MySqlWaits.limit(this.runner.connection, LockedRows.WAIT_SECONDS);
+			this.usualWaits = MySqlLockTimeouts.limit(this.runner.connection, LockedRowTracker.WAIT_SECONDS);
 		}
 		else if (this.usualWaits != null) {
 			this.usualWaits.applyTo(this.runner.connection);

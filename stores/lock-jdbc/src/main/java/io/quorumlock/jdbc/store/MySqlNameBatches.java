@@ -76,7 +76,7 @@ final class MySqlNameBatches extends NameBatches {
 			return List.of();
 		}
 		catch (SQLException ex) {
-			if (!LockedRows.isTimeout(ex)) {
+			if (!LockedRowTracker.isTimeout(ex)) {
 				throw ex;
 			}
 		}

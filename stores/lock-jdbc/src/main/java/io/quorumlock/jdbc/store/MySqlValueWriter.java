@@ -12,10 +12,10 @@ import io.quorumlock.node.SavedValue;
 
 /**
  * Writes the saved values of a name in one statement of MySQL or MariaDB, which edits the
- * lines that {@link ListColumns#savedValues} describes. The statement is only a shortcut.
- * Once the server has refused it, this connection reads and writes the row instead. MySQL
- * refuses it with {@code NO_BACKSLASH_ESCAPES}, for example, because its driver then
- * sends line breaks as binary strings.
+ * lines that {@link ListColumnCodec#savedValues} describes. The statement is only a
+ * shortcut. Once the server has refused it, this connection reads and writes the row
+ * instead. MySQL refuses it with {@code NO_BACKSLASH_ESCAPES}, for example, because its
+ * driver then sends line breaks as binary strings.
  */
 final class MySqlValueWriter {
 
@@ -78,11 +78,11 @@ final class MySqlValueWriter {
 		values.add(saves.savedValues().stream().mapToLong(Operation.SaveValue::retentionMillis).max().orElseThrow());
 		for (Operation.SaveValue each : saves.savedValues()) {
 			SavedValue value = each.value();
-			String key = ListColumns.field(each.key(), this.runner.connection);
+			String key = ListColumnCodec.field(each.key(), this.runner.connection);
 			String start = "\n" + key + " ";
 			Collections.addAll(values,
 					(keys.isEmpty() ? key + " " : start) + value.token() + " " + value.revision() + " ",
-					each.retentionMillis(), " " + ListColumns.field(value.value(), this.runner.connection));
+					each.retentionMillis(), " " + ListColumnCodec.field(value.value(), this.runner.connection));
 			Collections.addAll(comparisons, "\n", start + "0 0 ", start, "\n", start + "0 0 ", start, value.token(),
 					value.revision());
 			keys.add(Pattern.quote(key));

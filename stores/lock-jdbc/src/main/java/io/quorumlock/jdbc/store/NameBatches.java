@@ -48,7 +48,7 @@ abstract class NameBatches {
 		// Rows are matched by their place, as a database may change the letters of a name
 		try (ResultSet rows = prepareRead(names, (session != null) ? session.reveal() : null).executeQuery()) {
 			while (rows.next()) {
-				states[rows.getInt("place") - 1] = StoredRows.state(rows);
+				states[rows.getInt("place") - 1] = NodeRowMapper.state(rows);
 			}
 		}
 		return List.of(states);
@@ -99,7 +99,7 @@ abstract class NameBatches {
 
 	/** Returns the values of a change, in the order of {@link #COLUMNS}. */
 	final List<@Nullable Object> row(NameChange change) throws SQLException {
-		List<@Nullable Object> values = StoredRows.values(change);
+		List<@Nullable Object> values = NodeRowMapper.values(change);
 		values.addAll(Arrays.asList(this.runner.column(change.name()), change.former().version(),
 				change.changesOwner() ? 1L : 0L, change.needsAsker() ? 1L : 0L));
 		return values;
@@ -122,9 +122,9 @@ abstract class NameBatches {
 
 	/** Returns the values for the statement of {@link LeaseStatements#change}. */
 	final List<@Nullable Object> values(NameChange change, LeaseTables.@Nullable Asker asker) throws SQLException {
-		String savedValues = ListColumns.savedValues(change.next().savedValues());
-		List<@Nullable Object> values = StoredRows.values(change);
-		values.add((savedValues != null) ? NameColumn.escapeForeign(savedValues, this.runner.connection) : null);
+		String savedValues = ListColumnCodec.savedValues(change.next().savedValues());
+		List<@Nullable Object> values = NodeRowMapper.values(change);
+		values.add((savedValues != null) ? NameColumnCodec.escapeForeign(savedValues, this.runner.connection) : null);
 		values.add(this.runner.column(change.name()));
 		values.add(change.former().version());
 		values.addAll(valuesOf(asker));

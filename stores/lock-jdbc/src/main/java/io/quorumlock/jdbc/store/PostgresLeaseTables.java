@@ -105,7 +105,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private final PostgresValueWriter valueWriter;
 
-	private final LoggedValues logged;
+	private final DurableValueCopies logged;
 
 	private final ValueTableLock lockedValues;
 
@@ -121,7 +121,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		String statement = ACQUIRE_OR_RELEASE.replace("CLOCK", Dialect.POSTGRESQL.clockMicros())
 			.replace("IS_GENUINE", (participant != null) ? ProtocolFlagColumn.IS_GENUINE : "n.written_by = n.xmin")
 			.replace("HAS_ENDED_EARLY", ProtocolFlagColumn.HAS_ENDED_EARLY)
-			.replace("KEPT_UNTIL", "c.micros / 1000 + " + MergedRows.retention(rules))
+			.replace("KEPT_UNTIL", "c.micros / 1000 + " + MergedStatementParameters.retention(rules))
 			.replace("MAX_SKEW", Long.toString(rules.maxSkewMicros()));
 		this.acquireOrRelease = ROWS.stream().map((rows) -> statement.replace("ROWS", rows)).toList();
 		// The subquery keeps a plan that was made for a small table from scanning it
@@ -134,7 +134,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			.toList();
 		ValueTableCheck table = new ValueTableCheck(this.runner);
 		this.valueWriter = new PostgresValueWriter(this.runner, this.sql, table);
-		this.logged = new LoggedValues(this.runner, this.batches, table, keys(), rules);
+		this.logged = new DurableValueCopies(this.runner, this.batches, table, keys(), rules);
 		this.lockedValues = new ValueTableLock(this.runner, table);
 		this.maxSkewMicros = rules.maxSkewMicros();
 		this.readWithCopies = readAll.replace("l.texts,",
@@ -164,7 +164,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 * is gone.
 	 */
 	public static String listen(String channel) {
-		return "listen " + NameColumn.channel(channel) + "; " + lock("'" + channel.replace("'", "''") + "'");
+		return "listen " + NameColumnCodec.channel(channel) + "; " + lock("'" + channel.replace("'", "''") + "'");
 	}
 
 	static String lock(String name) {
@@ -211,11 +211,11 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	public void limitWaits(boolean limited) throws SQLException {
 		if (this.pooled) {
-			this.runner.limitEachStatement(LockedRows.WAIT_MILLIS);
+			this.runner.limitEachStatement(LockedRowTracker.WAIT_MILLIS);
 		}
 		else {
 			PlainSql.execute(this.runner.connection,
-					"set lock_timeout = " + (limited ? LockedRows.WAIT_MILLIS : "default"));
+					"set lock_timeout = " + (limited ? LockedRowTracker.WAIT_MILLIS : "default"));
 		}
 	}
 
@@ -253,17 +253,17 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	private void setMessages(SqlCall call, int parameter, List<NodeDecision.Message> messages) throws SQLException {
 		PreparedStatement statement = call.statement();
 		statement.setObject(parameter,
-				messages.stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
+				messages.stream().map((each) -> NameColumnCodec.channel(each.channel())).toArray(String[]::new));
 		String[] texts = new String[messages.size()];
 		for (int i = 0; i < texts.length; i++) {
-			texts[i] = NameColumn.message(messages.get(i).text(), this.runner.connection);
+			texts[i] = NameColumnCodec.message(messages.get(i).text(), this.runner.connection);
 		}
 		statement.setObject(parameter + 1, texts);
 	}
 
 	@Override
 	public List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
-		MergedRows rows = new MergedRows(requests, this.runner);
+		MergedStatementParameters rows = new MergedStatementParameters(requests, this.runner);
 		List<Object> values = values(rows, connection);
 		String statement = this.acquireOrRelease.get(Math.min(requests.size(), ROWS.size()) - 1);
 		// Returning only a count is 10% faster than returning the names, and rows are
@@ -273,14 +273,15 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			return List.of();
 		}
 		return (count > 0)
-				? rows.notDone(this.runner.prepare(MergedRows.READ + "= any(?::text[])", (Object) rows.names))
+				? rows.notDone(
+						this.runner.prepare(MergedStatementParameters.READ + "= any(?::text[])", (Object) rows.names))
 				: requests;
 	}
 
 	/** The driver sends both statements before it waits for an answer. */
 	@Override
 	public List<StoredState> acquireOrRead(List<Operation> acquires, long connection) throws SQLException {
-		MergedRows rows = new MergedRows(acquires, this.runner);
+		MergedStatementParameters rows = new MergedStatementParameters(acquires, this.runner);
 		List<Object> values = values(rows, connection);
 		values.add((acquires.size() == 1) ? rows.names[0] : rows.names);
 		values.add(rows.session);
@@ -295,7 +296,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		return PlainSql.readAll(statement.getResultSet(), this::state);
 	}
 
-	private static List<Object> values(MergedRows rows, long connection) {
+	private static List<Object> values(MergedStatementParameters rows, long connection) {
 		List<Object> values = new ArrayList<>(List.of(rows.session, connection));
 		if (rows.names.length < ROWS.size()) {
 			for (int i = 0; i < rows.names.length; i++) {
@@ -314,7 +315,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		return this.valueWriter.save(saves, asker);
 	}
 
-	public LoggedValues loggedValues() {
+	public DurableValueCopies loggedValues() {
 		return this.logged;
 	}
 
@@ -338,7 +339,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 		showUseOnce();
 		SqlCall call = this.runner.prepare(this.readWithCopies, columns(names).toArray(String[]::new),
 				(session != null) ? session.reveal() : null);
-		return call.rows((row) -> state(row).withCopy(ListColumns.readValues(row.getString("logged_texts"))));
+		return call.rows((row) -> state(row).withCopy(ListColumnCodec.readValues(row.getString("logged_texts"))));
 	}
 
 	/** A save has no messages. */
@@ -370,7 +371,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	@Override
 	public boolean add(SessionId id, SessionRecord session) throws SQLException {
 		long incarnation = session.incarnation();
-		TableLock lock = this.logged.table().lock();
+		TableLockDetector lock = this.logged.table().lock();
 		// After a timeout, the caller asks again
 		if (!lock.blocksWrites()
 				|| !this.runner.isTrue(HAS_RAISED_TOKENS, incarnation, incarnation + this.maxSkewMicros)) {

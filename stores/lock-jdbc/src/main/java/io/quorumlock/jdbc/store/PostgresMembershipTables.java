@@ -11,7 +11,7 @@ import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.StatusRules;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 
 /**
  * The {@link StatusTables} of a connection to PostgreSQL that takes part in the roll
@@ -211,7 +211,8 @@ final class PostgresMembershipTables extends SqlStatusTables {
 	@Override
 	public boolean hasMembersOutsideRollCall() throws SQLException {
 		return hasMembers(this.participant.comesFromFlag()
-				? "(" + isOfVersion(Member.SUFFIX_OF_0_3) + " or " + isOfVersion(Member.SUFFIX_OF_0_4) + ")"
+				? "(" + isOfVersion(RegisteredLockManager.SUFFIX_OF_0_3) + " or "
+						+ isOfVersion(RegisteredLockManager.SUFFIX_OF_0_4) + ")"
 				: "not exists (select 1 from lock_session e where " + MembershipRows.IS_ENTRY
 						+ " and e.reply_channel = i.instance)");
 	}

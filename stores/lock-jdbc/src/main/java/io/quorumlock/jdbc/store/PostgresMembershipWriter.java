@@ -104,7 +104,10 @@ final class PostgresMembershipWriter {
 			Collections.addAll(values, next.incarnation(), MembershipRows.head(next), next.goodUntil(),
 					MembershipRows.counts(next, former.turnover() + write.turnover()));
 		}
-		values.add(write.messages().stream().map((each) -> NameColumn.channel(each.channel())).toArray(String[]::new));
+		values.add(write.messages()
+			.stream()
+			.map((each) -> NameColumnCodec.channel(each.channel()))
+			.toArray(String[]::new));
 		values.add(write.messages().stream().map(NodeDecision.Message::text).toArray(String[]::new));
 		try (ResultSet changed = this.runner.prepare(statement, values.toArray()).executeQuery()) {
 			return changed.next();

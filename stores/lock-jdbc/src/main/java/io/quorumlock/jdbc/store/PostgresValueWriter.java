@@ -12,9 +12,9 @@ import io.quorumlock.node.Operation;
 
 /**
  * Writes the saved values of many names in one statement of PostgreSQL, which edits the
- * lines that {@link ListColumns#savedValues} describes. If there is a table of
- * {@link LoggedValues}, the same statement writes that copy, and its commit waits for
- * whatever the connection's {@code synchronous_commit} asks for.
+ * lines that {@link ListColumnCodec#savedValues} describes. If there is a table of
+ * {@link DurableValueCopies}, the same statement writes that copy, and its commit waits
+ * for whatever the connection's {@code synchronous_commit} asks for.
  */
 final class PostgresValueWriter {
 
@@ -140,10 +140,10 @@ final class PostgresValueWriter {
 				places[i] = place;
 				names[i] = this.runner.column(each.name());
 				leases[i] = each.lease();
-				heads[i] = ListColumns.field(each.key(), this.runner.connection) + " " + each.value().token() + " "
+				heads[i] = ListColumnCodec.field(each.key(), this.runner.connection) + " " + each.value().token() + " "
 						+ each.value().revision();
 				retentions[i] = each.retentionMillis();
-				bodies[i++] = ListColumns.field(each.value().value(), this.runner.connection);
+				bodies[i++] = ListColumnCodec.field(each.value().value(), this.runner.connection);
 			}
 		}
 		return new Object[] { places, names, leases, heads, retentions, bodies, asker.session().reveal(),

@@ -122,7 +122,7 @@ public final class ReaderSlotToken {
 
 		@Override
 		public Optional<Outcome> tryEnter(FenceTable table, String before, Connection connection) throws SQLException {
-			FenceEntry entry = entry(table, connection);
+			FenceTableCheck entry = entry(table, connection);
 			return Optional.ofNullable(Fence.compare(entry, this.fence.guard(entry, table, before), key(connection),
 					ReaderSlotToken.this.token));
 		}
@@ -154,7 +154,7 @@ public final class ReaderSlotToken {
 				if (publication.number.get() > 0) {
 					return false;
 				}
-				FenceEntry entry = entry(table, connection);
+				FenceTableCheck entry = entry(table, connection);
 				Fence.raise(entry, FenceGuard.NONE, key(connection), ReaderSlotToken.this.token);
 				entry.commit();
 				publication.number.set(this.fence.publications().incrementAndGet());
@@ -165,12 +165,12 @@ public final class ReaderSlotToken {
 			}
 		}
 
-		private FenceEntry entry(FenceTable table, Connection connection) throws SQLException {
-			return new FenceEntry(table.sql(), connection, State.ONE_OF_SEVERAL, this.seconds.getAsInt());
+		private FenceTableCheck entry(FenceTable table, Connection connection) throws SQLException {
+			return new FenceTableCheck(table.sql(), connection, State.ONE_OF_SEVERAL, this.seconds.getAsInt());
 		}
 
 		private String key(Connection connection) throws SQLException {
-			return NameColumn.of(ReaderSlotToken.this.name, connection);
+			return NameColumnCodec.of(ReaderSlotToken.this.name, connection);
 		}
 
 	}

@@ -1,6 +1,6 @@
 package io.quorumlock.jdbc.store;
 
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 
 /**
  * An instance's part in the roll call of one database, which outlasts its connections.
@@ -19,7 +19,7 @@ public final class RollCallParticipant {
 	 * Creates the part of an instance that has not connected yet.
 	 * @param usesRollCall whether the roll call is switched on
 	 */
-	public RollCallParticipant(Member member, boolean usesRollCall) {
+	public RollCallParticipant(RegisteredLockManager member, boolean usesRollCall) {
 		this.member = InstanceRows.key(member);
 		this.usesRollCall = usesRollCall;
 	}

@@ -25,7 +25,10 @@ public final class Schema {
 	 */
 	public static final List<String> TABLES = List.of("name", "session", "node", "usage", "fence", "instance", "text");
 
-	/** The name of the file in the jar that creates the table of {@link LoggedValues}. */
+	/**
+	 * The name of the file in the jar that creates the table of
+	 * {@link DurableValueCopies}.
+	 */
 	public static final String VALUES_FILE = "schema-0.5-postgresql.sql";
 
 	/** The SQL states for a table that does not exist. */

@@ -37,7 +37,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	final LeaseStatements sql;
 
-	private final TableKeys keys;
+	private final PrimaryKeyCheck keys;
 
 	private final InstanceRows instances;
 
@@ -55,7 +55,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	SqlLeaseTables(Connection connection, Dialect dialect, String prefix, @Nullable RollCallParticipant participant) {
 		this.runner = new SqlRunner(connection, dialect, prefix);
-		this.keys = new TableKeys(this.runner);
+		this.keys = new PrimaryKeyCheck(this.runner);
 		this.instances = new InstanceRows(this.runner);
 		this.presence = new PresenceLock(this.runner);
 		this.sql = new LeaseStatements(dialect, prefix, participant != null);
@@ -98,7 +98,7 @@ public class SqlLeaseTables implements LeaseTables {
 		return this.instances;
 	}
 
-	public final TableKeys keys() {
+	public final PrimaryKeyCheck keys() {
 		return this.keys;
 	}
 
@@ -126,7 +126,7 @@ public class SqlLeaseTables implements LeaseTables {
 		this.used = again;
 	}
 
-	/** Turns the short lock timeout of {@link LockedRows} on or off. */
+	/** Turns the short lock timeout of {@link LockedRowTracker} on or off. */
 	public void limitWaits(boolean limited) throws SQLException {
 		// Each database has its own setting
 	}
@@ -182,7 +182,7 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	final StoredState state(ResultSet row) throws SQLException {
-		StoredState state = StoredRows.state(row);
+		StoredState state = NodeRowMapper.state(row);
 		this.lastIncarnation = state.incarnation();
 		this.used |= state.incarnation() != null;
 		return state;
@@ -209,7 +209,7 @@ public class SqlLeaseTables implements LeaseTables {
 				: this.runner.prepare(this.sql.listHeld, after).executeQuery()) {
 			while (rows.next()) {
 				last = rows.getString("name");
-				names.put(last, StoredRows.readName(rows).record());
+				names.put(last, NodeRowMapper.readName(rows).record());
 			}
 		}
 		if (names.size() == LeaseStatements.PAGE) {
@@ -223,7 +223,7 @@ public class SqlLeaseTables implements LeaseTables {
 		try (ResultSet row = this.runner.prepare(this.sql.session, id.reveal()).executeQuery()) {
 			Map<SessionId, SessionRecord> found = new HashMap<>();
 			if (row.next()) {
-				StoredRows.readSession(row, "one", found);
+				NodeRowMapper.readSession(row, "one", found);
 			}
 			return found.get(id);
 		}
@@ -314,7 +314,7 @@ public class SqlLeaseTables implements LeaseTables {
 	 * Reads the markers before their commit, so that other instances never see bad ones.
 	 */
 	private void requireGenuineMarkers() throws SQLException {
-		StoredState state = this.runner.prepare(this.sql.read, null, null).row(StoredRows::state);
+		StoredState state = this.runner.prepare(this.sql.read, null, null).row(NodeRowMapper::state);
 		IncarnationMarker marker = state.marker();
 		if (marker == null || !marker.data().equals(state.genuineMarker().data())
 				|| !marker.run().equals(state.genuineMarker().run())) {
@@ -403,8 +403,8 @@ public class SqlLeaseTables implements LeaseTables {
 		// No notifications here: waiting callers poll
 	}
 
-	public final UnusedRows unusedRows() {
-		return new UnusedRows(this.runner, this.sql);
+	public final UnusedRowCleaner unusedRows() {
+		return new UnusedRowCleaner(this.runner, this.sql);
 	}
 
 	final List<String> columns(List<String> names) throws SQLException {

@@ -88,12 +88,12 @@ final class SqlRunner {
 
 	/** Returns a lock name as this database stores it. */
 	String column(String name) throws SQLException {
-		return NameColumn.of(name, this.connection);
+		return NameColumnCodec.of(name, this.connection);
 	}
 
 	/** Returns those of some tables, without their prefix, that are not ours. */
 	List<String> foreignTables(List<String> suffixes) throws SQLException {
-		return ForeignTables.find(this.connection, this.dialect, this.prefix, suffixes);
+		return ForeignTableFinder.find(this.connection, this.dialect, this.prefix, suffixes);
 	}
 
 	boolean isTrue(String condition, Object... values) throws SQLException {
@@ -129,7 +129,7 @@ final class SqlRunner {
 	 */
 	static boolean isTransient(SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());
-		return LockedRows.isTimeout(failure) || state.startsWith("40") || state.startsWith("08");
+		return LockedRowTracker.isTimeout(failure) || state.startsWith("40") || state.startsWith("08");
 	}
 
 	/** A statement as it is sent to this database. */

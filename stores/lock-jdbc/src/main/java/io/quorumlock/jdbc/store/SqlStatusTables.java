@@ -5,7 +5,7 @@ import java.sql.SQLException;
 
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,7 +150,8 @@ class SqlStatusTables implements StatusTables {
 	 */
 	@Override
 	public final boolean hasSessionBeyond(Incarnation incarnation, long millis) throws SQLException {
-		return exist(SESSIONS_BEYOND, incarnation.startedAt(), millis) || hasMembers(isOfVersion(Member.SUFFIX_OF_0_3));
+		return exist(SESSIONS_BEYOND, incarnation.startedAt(), millis)
+				|| hasMembers(isOfVersion(RegisteredLockManager.SUFFIX_OF_0_3));
 	}
 
 	/** Returns the condition that the id of the instance {@code i} has a suffix. */
@@ -169,7 +170,7 @@ class SqlStatusTables implements StatusTables {
 	 * shortened.
 	 */
 	final boolean hasMembers(String condition, Object... values) throws SQLException {
-		TableLock lock = this.tables.instances().lock();
+		TableLockDetector lock = this.tables.instances().lock();
 		try {
 			return this.hasInstances && (lock.blocksReads()
 					|| exist("select count(*) from lock_instance i where " + IS_MEMBER + " and i.expires_at > "

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.regex.Matcher;
 
 /**
- * Finds out whether a connection can use the table of {@link LoggedValues}. Locks and
- * saved values also work without it.
+ * Finds out whether a connection can use the table of {@link DurableValueCopies}. Locks
+ * and saved values also work without it.
  */
 public final class ValueTableCheck {
 
@@ -32,7 +32,7 @@ public final class ValueTableCheck {
 
 	private final SqlRunner runner;
 
-	private final TableLock lock;
+	private final TableLockDetector lock;
 
 	private String schema = "";
 
@@ -40,10 +40,10 @@ public final class ValueTableCheck {
 
 	ValueTableCheck(SqlRunner runner) {
 		this.runner = runner;
-		this.lock = new TableLock(runner, "lock_text");
+		this.lock = new TableLockDetector(runner, "lock_text");
 	}
 
-	public TableLock lock() {
+	public TableLockDetector lock() {
 		return this.lock;
 	}
 

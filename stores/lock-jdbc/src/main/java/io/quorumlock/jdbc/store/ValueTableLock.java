@@ -11,8 +11,8 @@ import io.quorumlock.node.worker.PendingOperation;
 
 /**
  * Refuses the requests for saved values while somebody has locked the table of
- * {@link LoggedValues} or their rows in it, so that the other requests of a batch go on.
- * Like {@link LockedRows}, it lets an instance wait only once.
+ * {@link DurableValueCopies} or their rows in it, so that the other requests of a batch
+ * go on. Like {@link LockedRowTracker}, it lets an instance wait only once.
  */
 public final class ValueTableLock {
 
@@ -43,7 +43,7 @@ public final class ValueTableLock {
 	 * @param hasTimedOut whether a statement for these requests has just timed out
 	 */
 	public void refuseBlocked(List<PendingOperation> requests, boolean hasTimedOut) throws SQLException {
-		TableLock lock = this.table.lock();
+		TableLockDetector lock = this.table.lock();
 		if (!this.table.isUsable() || requests.stream().noneMatch(ValueTableLock::concernsValues)) {
 			return;
 		}

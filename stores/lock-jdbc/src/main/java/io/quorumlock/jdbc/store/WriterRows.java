@@ -56,7 +56,7 @@ final class WriterRows implements FenceRows {
 		this.seconds = seconds;
 		this.name = tokens.keySet().iterator().next();
 		for (Map.Entry<String, Long> token : tokens.entrySet()) {
-			this.rows.add(new Row(NameColumn.of(token.getKey(), connection), token.getValue()));
+			this.rows.add(new Row(NameColumnCodec.of(token.getKey(), connection), token.getValue()));
 		}
 	}
 
@@ -67,14 +67,14 @@ final class WriterRows implements FenceRows {
 
 	@Override
 	public Optional<Outcome> tryEnter(FenceTable table, String before, Connection connection) throws SQLException {
-		FenceEntry entry = entry(table, connection, this.state);
+		FenceTableCheck entry = entry(table, connection, this.state);
 		FenceGuard guard = this.fence.guard(entry, table, before);
 		return Optional.ofNullable(isRaised(table) ? compare(entry, guard) : raise(entry, guard));
 	}
 
 	@Override
 	public Outcome enter(FenceTable table, Connection connection) throws SQLException {
-		FenceEntry entry = entry(table, connection, this.state);
+		FenceTableCheck entry = entry(table, connection, this.state);
 		Outcome outcome;
 		if (entry.dialect() == Dialect.H2) {
 			outcome = enterOneByOne(entry, entry(table, connection, State.RUNNING));
@@ -89,15 +89,16 @@ final class WriterRows implements FenceRows {
 		return outcome;
 	}
 
-	private FenceEntry entry(FenceTable table, Connection connection, State as) throws SQLException {
-		return new FenceEntry(table.sql(), connection, as, this.seconds.getAsInt());
+	private FenceTableCheck entry(FenceTable table, Connection connection, State as) throws SQLException {
+		return new FenceTableCheck(table.sql(), connection, as, this.seconds.getAsInt());
 	}
 
 	private boolean isRaised(FenceTable table) {
 		return this.fence.isRaised(table.sql(), this.rows.get(0).key(), this.rows.get(0).token());
 	}
 
-	private @Nullable Outcome enterOneByOne(FenceEntry entry, FenceEntry withoutSavepoint) throws SQLException {
+	private @Nullable Outcome enterOneByOne(FenceTableCheck entry, FenceTableCheck withoutSavepoint)
+			throws SQLException {
 		for (Row row : this.rows) {
 			Outcome outcome = this.fence.enter(withoutSavepoint, row.key(), row.token());
 			if (outcome != Outcome.ENTERED) {
@@ -113,7 +114,7 @@ final class WriterRows implements FenceRows {
 	 * higher token. On MySQL and MariaDB, an inserted row proves nothing.
 	 * @return the outcome, or {@code null} if the guard has kept the rows as they were
 	 */
-	private @Nullable Outcome raise(FenceEntry entry, FenceGuard guard) throws SQLException {
+	private @Nullable Outcome raise(FenceTableCheck entry, FenceGuard guard) throws SQLException {
 		int size = this.rows.size();
 		boolean isPostgres = entry.dialect() == Dialect.POSTGRESQL;
 		boolean isProven;
@@ -121,7 +122,7 @@ final class WriterRows implements FenceRows {
 			isProven = entry.change(
 					guard.before() + "insert into lock_fence as f (token, name) select t, n from " + postgresRows()
 							+ " where " + condition(guard) + " order by i" + POSTGRESQL_UPDATE
-							+ ((this.state == State.NEW) ? "; " + FenceEntry.SET_SAVEPOINT : ""),
+							+ ((this.state == State.NEW) ? "; " + FenceTableCheck.SET_SAVEPOINT : ""),
 					values(guard)) == size;
 		}
 		else {
@@ -146,7 +147,7 @@ final class WriterRows implements FenceRows {
 	 * writer.
 	 * @return the outcome, or {@code null} if a token has yet to be raised
 	 */
-	private @Nullable Outcome compare(FenceEntry entry, FenceGuard guard) throws SQLException {
+	private @Nullable Outcome compare(FenceTableCheck entry, FenceGuard guard) throws SQLException {
 		List<Long> leads;
 		if (entry.dialect() == Dialect.POSTGRESQL) {
 			leads = entry.query(guard.before() + "select f.token - t from " + postgresRows()

@@ -14,8 +14,8 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.EngineLoop;
@@ -49,7 +49,8 @@ final class DatabaseClient implements AutoCloseable {
 			Ticker ticker) {
 		this.node = new JdbcLeaseNode("database", dataSource, settings,
 				new NodeSetGuard(
-						JdbcLeaseNode.guardSettings(Member.madeByHand("shop", "client", TestTimeouts.LEASE_TIME), true),
+						JdbcLeaseNode.guardSettings(
+								RegisteredLockManager.madeByHand("shop", "client", TestTimeouts.LEASE_TIME), true),
 						this.thread),
 				ticker, new WithoutCleanup(timersOfNode.apply(this.thread), this.cleanup));
 	}

@@ -23,8 +23,8 @@ import io.quorumlock.node.NodeMetadata;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testing.FallingGuardContract;
 import io.quorumlock.testing.LeaseNodeContract;
 import io.quorumlock.testkit.Cases;
@@ -79,17 +79,17 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 	void registrationReadsOneInstanceForEachNodeSet() throws SQLException {
 		Connection connection = this.database.connection();
 		InstanceRows instances = new InstanceRows(connection, Dialect.of(connection), "lock_");
-		Member self = new Member("fleet", "ann/0a", Duration.ofMinutes(1));
+		RegisteredLockManager self = new RegisteredLockManager("fleet", "ann/0a", Duration.ofMinutes(1));
 		PeerNodeSet alone = PeerNodeSet.of("any", "1", 1, Map.of("ab", InstanceRows.NODE));
 		try {
 			for (String id : List.of(self.id(), "bob/0b", "cy/0c")) {
-				instances.register(new Member("fleet", id, self.lifetime()), alone);
+				instances.register(new RegisteredLockManager("fleet", id, self.lifetime()), alone);
 			}
-			instances.register(new Member("fleet", "di/0d", self.lifetime()),
+			instances.register(new RegisteredLockManager("fleet", "di/0d", self.lifetime()),
 					PeerNodeSet.of("di", "1", 2, Map.of("ab", InstanceRows.NODE, "cd", "redis")));
 			assertThat(instances.representatives(self, "ab")).extracting(PeerNodeSet::instance)
 				.containsExactly("bob", "di");
-			instances.registerElsewhere(new Member("fleet", "ed/0e", self.lifetime()),
+			instances.registerElsewhere(new RegisteredLockManager("fleet", "ed/0e", self.lifetime()),
 					PeerNodeSet.of("ed", "1", 1, Map.of("cd", "redis")));
 			assertThat(instances.representatives(self, "ab")).extracting(PeerNodeSet::instance)
 				.containsExactly("bob", "cy", "di", "ed");

@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.NameColumn;
+import io.quorumlock.jdbc.store.NameColumnCodec;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.Operation;
@@ -172,7 +172,7 @@ class HeartbeatConnectionTests {
 			terminate("query not like '%pg_advisory_lock_shared(hashtextextended(''%'");
 			client.run(heartbeat());
 			Await.sparinglyUntil("a message from the next server arrives", () -> {
-				next.query("select pg_notify('" + NameColumn.channel(Incarnation.CHANNEL) + "', 'next')");
+				next.query("select pg_notify('" + NameColumnCodec.channel(Incarnation.CHANNEL) + "', 'next')");
 				return births.contains("next");
 			});
 		}

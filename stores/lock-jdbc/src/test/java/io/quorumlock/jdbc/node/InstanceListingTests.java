@@ -9,7 +9,7 @@ import java.util.Optional;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.TestTimeouts;
@@ -27,7 +27,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class InstanceListingTests {
 
-	private static final Member SELF = new Member("shop", "console/0a", TestTimeouts.LEASE_TIME);
+	private static final RegisteredLockManager SELF = new RegisteredLockManager("shop", "console/0a",
+			TestTimeouts.LEASE_TIME);
 
 	@ParameterizedTest
 	@ValueSource(strings = { "lock table lock_instance", "alter table lock_instance rename to other; commit" })

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.LockedRowTracker;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
@@ -112,9 +112,10 @@ class LockedRowTests {
 			for (int i = 10; i < 40; i++) {
 				assertThat(client.answers(acquire(i, "a" + i), acquire(i, "locked"), acquire(i, "z" + i),
 						new Operation.Renew(SESSION, TestTimeouts.LEASE_TIME.toMillis())))
-					.containsExactly(new Answer.Granted(), LockedRows.REFUSAL, new Answer.Granted(), new Answer.Ok());
+					.containsExactly(new Answer.Granted(), LockedRowTracker.REFUSAL, new Answer.Granted(),
+							new Answer.Ok());
 			}
-			assertThat(statements.failures()).filteredOn(LockedRows::isTimeout)
+			assertThat(statements.failures()).filteredOn(LockedRowTracker::isTimeout)
 				.as("only the first one waits")
 				.hasSize(1);
 
@@ -122,7 +123,7 @@ class LockedRowTests {
 			Operation[] owed = IntStream.range(0, 500)
 				.mapToObj((i) -> new Operation.Release(SESSION, i, "locked"))
 				.toArray(Operation[]::new);
-			assertThat(client.answers(owed)).containsOnly(LockedRows.REFUSAL);
+			assertThat(client.answers(owed)).containsOnly(LockedRowTracker.REFUSAL);
 			assertThat(statements.executed()).as("one check serves all").hasSizeLessThan(10);
 
 			client.node.ask((connection) -> connection.purge("")).toCompletableFuture().join();
@@ -149,7 +150,7 @@ class LockedRowTests {
 			statement.execute("delete from lock_name where name = 'n-absent'");
 			List<Answer> answers = client.answers(acquire(1, "c"), acquire(1, "n-absent"), acquire(1, "zz"));
 			assertThat(List.of(answers.get(0), answers.get(2))).containsOnly(new Answer.Granted());
-			assertThat(answers.get(1)).isIn(LockedRows.REFUSAL, new Answer.Granted());
+			assertThat(answers.get(1)).isIn(LockedRowTracker.REFUSAL, new Answer.Granted());
 			colleague.rollback();
 		}
 	}
@@ -164,7 +165,7 @@ class LockedRowTests {
 		}
 		statements.clear();
 		List<Answer> answers = client.answers(batch.toArray(Operation[]::new));
-		assertThat(answers.subList(0, 3)).containsOnly(LockedRows.REFUSAL);
+		assertThat(answers.subList(0, 3)).containsOnly(LockedRowTracker.REFUSAL);
 		assertThat(answers.subList(3, answers.size())).containsOnly(new Answer.Granted());
 		assertThat(statements.executed().size()).isLessThan(most);
 	}

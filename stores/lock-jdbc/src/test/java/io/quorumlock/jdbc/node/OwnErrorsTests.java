@@ -8,7 +8,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.TestTimeouts;
@@ -85,7 +85,7 @@ class OwnErrorsTests {
 		try (DatabaseClient client = new DatabaseClient(dataSource("locked-listing")).connected();
 				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName())) {
 			client.answers(new Operation.QueryStatus(0));
-			Member member = Member.madeByHand("shop", "client", TestTimeouts.LEASE_TIME);
+			RegisteredLockManager member = RegisteredLockManager.madeByHand("shop", "client", TestTimeouts.LEASE_TIME);
 			client.node.ask((connection) -> {
 				this.statements.failNext("lock_instance", new SQLException(SECRET, "55P03"));
 				return connection.members(member);

@@ -11,7 +11,7 @@ import java.util.Map;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.NameColumn;
+import io.quorumlock.jdbc.store.NameColumnCodec;
 import io.quorumlock.jdbc.store.PostgresLeaseTables;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
@@ -50,7 +50,7 @@ class PostgresContractTests extends DatabaseNodeContract {
 		all.add(MARKER);
 		try (Statement statement = this.listening.createStatement()) {
 			for (String each : all) {
-				this.channels.put(NameColumn.channel(each), each);
+				this.channels.put(NameColumnCodec.channel(each), each);
 				statement.execute(PostgresLeaseTables.listen(each));
 			}
 		}
@@ -68,7 +68,7 @@ class PostgresContractTests extends DatabaseNodeContract {
 	protected List<String> heard() {
 		List<String> heard = new ArrayList<>();
 		try (Statement statement = this.listening.createStatement()) {
-			statement.execute("select pg_notify('" + NameColumn.channel(MARKER) + "', '')");
+			statement.execute("select pg_notify('" + NameColumnCodec.channel(MARKER) + "', '')");
 			while (true) {
 				for (PGNotification each : this.listening.unwrap(PGConnection.class)
 					.getNotifications(TestTimeouts.MILLIS)) {

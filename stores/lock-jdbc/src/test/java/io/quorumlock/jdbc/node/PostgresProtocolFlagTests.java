@@ -18,7 +18,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.ProtocolFlag;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.StatusRules;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -172,7 +172,7 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { Member.SUFFIX_OF_0_3, Member.SUFFIX_OF_0_4 })
+	@ValueSource(strings = { RegisteredLockManager.SUFFIX_OF_0_3, RegisteredLockManager.SUFFIX_OF_0_4 })
 	void afterAFlagOnlyTheRegistrationOfAnOlderVersionDelaysTheNextOne(String version) throws SQLException {
 		flag(ProtocolFlag.SET);
 		heartbeat(this.tables, "ann");

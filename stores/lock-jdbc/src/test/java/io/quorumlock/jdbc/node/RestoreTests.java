@@ -19,8 +19,8 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
@@ -285,8 +285,8 @@ class RestoreTests {
 			.isInstanceOf(Answer.Quarantined.class);
 	}
 
-	private static Member member() {
-		return new Member("shop", "other/0a", TestTimeouts.LEASE_TIME);
+	private static RegisteredLockManager member() {
+		return new RegisteredLockManager("shop", "other/0a", TestTimeouts.LEASE_TIME);
 	}
 
 	private static PeerNodeSet nodeSet() {

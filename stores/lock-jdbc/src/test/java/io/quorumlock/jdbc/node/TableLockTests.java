@@ -14,7 +14,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.InstanceRows;
-import io.quorumlock.jdbc.store.LockedRows;
+import io.quorumlock.jdbc.store.LockedRowTracker;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
@@ -23,8 +23,8 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.set.BlockedRegistryException;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testing.Tokens;
@@ -49,7 +49,8 @@ class TableLockTests {
 
 	private static final long LONG = TestTimeouts.LEASE_TIME.toMillis();
 
-	private static final Member SELF = new Member("shop", "ann/0a", TestTimeouts.LEASE_TIME);
+	private static final RegisteredLockManager SELF = new RegisteredLockManager("shop", "ann/0a",
+			TestTimeouts.LEASE_TIME);
 
 	private static final PeerNodeSet OWN = PeerNodeSet.read("ann/0a", "1 1 ab@datasource");
 
@@ -280,7 +281,7 @@ class TableLockTests {
 		DatabaseClient newcomer = client();
 		newcomer.node.start();
 		assertThat(problemOf(newcomer).reason()).contains("a table for locks", "is locked").doesNotContain("firewall");
-		assertThat(this.statements.failures()).isNotEmpty().allMatch(LockedRows::isTimeout);
+		assertThat(this.statements.failures()).isNotEmpty().allMatch(LockedRowTracker::isTimeout);
 	}
 
 	private PostgresDatabase postgres() {

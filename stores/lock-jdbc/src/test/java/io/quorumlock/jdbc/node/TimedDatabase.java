@@ -22,7 +22,7 @@ import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.node.NodeDecision;
 import io.quorumlock.node.NodeRules;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.testing.Tokens;
 
 /**
@@ -108,7 +108,7 @@ public final class TimedDatabase implements AutoCloseable {
 	}
 
 	static RollCallParticipant participant(String member, boolean usesRollCall) {
-		return new RollCallParticipant(new Member("shop", member, Duration.ofMinutes(3)), usesRollCall);
+		return new RollCallParticipant(new RegisteredLockManager("shop", member, Duration.ofMinutes(3)), usesRollCall);
 	}
 
 	/** PostgreSQL passes over a waiter on whose channel nobody listens. */

@@ -30,7 +30,7 @@ class ValueTableTests {
 
 	private final PostgresDatabase database = PostgresDatabase.create();
 
-	private final RecordedLog log = new RecordedLog(ValueTableLog.class.getName());
+	private final RecordedLog log = new RecordedLog(ValueTableProblemLogger.class.getName());
 
 	private final PGSimpleDataSource dataSource = (PGSimpleDataSource) this.database.dataSource();
 

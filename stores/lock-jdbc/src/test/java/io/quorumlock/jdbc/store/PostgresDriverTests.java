@@ -39,7 +39,7 @@ class PostgresDriverTests {
 				row.next();
 				assertThat(driver.getBackendPID()).isEqualTo(row.getInt(1));
 			}
-			assertThat(NameColumn.of("größe", connection)).isEqualTo("größe");
+			assertThat(NameColumnCodec.of("größe", connection)).isEqualTo("größe");
 			driver.setAutosave(AutoSave.ALWAYS);
 			try (PostgresAutosave ignored = PostgresAutosave.suspend(connection, Dialect.POSTGRESQL)) {
 				assertThat(driver.getAutosave()).isEqualTo(AutoSave.NEVER);

@@ -135,7 +135,7 @@ final class MongoFailures {
 			return ofAnswer(answer);
 		}
 		if (failure instanceof MongoExecutionTimeoutException timeout) {
-			return ErrorCodes.problem(timeout.getCode(), null);
+			return MongoErrorCodes.problem(timeout.getCode(), null);
 		}
 		return new NodeProblem(Kind.OTHER,
 				"an unexpected " + failure.getClass().getSimpleName() + " in the lock library or the MongoDB driver. "
@@ -150,7 +150,7 @@ final class MongoFailures {
 					+ "correct the URI or the name resolution");
 		}
 		if (servers.stream().anyMatch(ServerDescription::isOk)) {
-			return ErrorCodes.NO_PRIMARY;
+			return MongoErrorCodes.NO_PRIMARY;
 		}
 		Optional<NodeProblem> otherSet = this.otherSets.problem();
 		if (otherSet.isPresent() || servers.isEmpty()) {
@@ -217,7 +217,7 @@ final class MongoFailures {
 			return new NodeProblem(Kind.REFUSED,
 					"the cluster has used up its space quota in Atlas; delete data, or choose a larger tier");
 		}
-		return ErrorCodes.problem(code, answer.getErrorCodeName());
+		return MongoErrorCodes.problem(code, answer.getErrorCodeName());
 	}
 
 	/** Sends a request, or falls back if the user lacks the right to it. */
@@ -245,9 +245,9 @@ final class MongoFailures {
 			return bulk.getWriteErrors()
 				.stream()
 				.map((error) -> error.getCode())
-				.filter((code) -> code != ErrorCodes.DUPLICATE_KEY)
+				.filter((code) -> code != MongoErrorCodes.DUPLICATE_KEY)
 				.findFirst()
-				.orElse((unconfirmed != null) ? unconfirmed.getCode() : ErrorCodes.DUPLICATE_KEY);
+				.orElse((unconfirmed != null) ? unconfirmed.getCode() : MongoErrorCodes.DUPLICATE_KEY);
 		}
 		return answer.getCode();
 	}

@@ -242,8 +242,9 @@ final class RecordCollection {
 					new BulkWriteOptions().ordered(false));
 		}
 		catch (MongoBulkWriteException ex) {
-			if (ex.getWriteConcernError() != null
-					|| ex.getWriteErrors().stream().anyMatch((error) -> error.getCode() != ErrorCodes.DUPLICATE_KEY)) {
+			if (ex.getWriteConcernError() != null || ex.getWriteErrors()
+				.stream()
+				.anyMatch((error) -> error.getCode() != MongoErrorCodes.DUPLICATE_KEY)) {
 				throw ex;
 			}
 			result = ex.getWriteResult();

@@ -17,7 +17,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordLockManagerFactory;
 import io.quorumlock.records.node.RecordStore.Write;
 import io.quorumlock.records.node.RecordStoreException;
 import io.quorumlock.testing.PatientSettings;
@@ -163,7 +163,7 @@ class ForeignDataTests {
 	}
 
 	private QuorumLockManager connect(String instance) {
-		return RecordLocks.connect("mongodb", Stores.of(this.set.uri(), this.database.getName()),
+		return RecordLockManagerFactory.connect("mongodb", Stores.of(this.set.uri(), this.database.getName()),
 				PatientSettings.of("shop", instance, 1), RecordNodeSettings.defaults());
 	}
 

@@ -6,7 +6,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordLockManagerFactory;
 import io.quorumlock.records.node.RecordStoreException;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testing.RecordedLog;
@@ -62,7 +62,7 @@ class ImitationTests {
 	}
 
 	private static QuorumLockManager connect(FieldHidingProxy server, String instance) {
-		return RecordLocks.connect("mongodb", Stores.of(server.uri(), "imitated"),
+		return RecordLockManagerFactory.connect("mongodb", Stores.of(server.uri(), "imitated"),
 				PatientSettings.of("shop", instance, 1), RecordNodeSettings.defaults());
 	}
 

@@ -5,7 +5,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordLockManagerFactory;
 import io.quorumlock.records.testing.ShortProcesses;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testing.RecordedLog;
@@ -38,7 +38,7 @@ class MongoRestartTests {
 	@Test
 	void outageIsOneWarningWithoutAStackTrace() throws InterruptedException {
 		try (MongoServer server = MongoServer.start();
-				QuorumLockManager manager = RecordLocks.connect("mongodb", Stores.of(server.uri(), "shop"),
+				QuorumLockManager manager = RecordLockManagerFactory.connect("mongodb", Stores.of(server.uri(), "shop"),
 						PatientSettings.of("shop", "ann", 1), RecordNodeSettings.defaults());
 				RecordedLog log = new RecordedLog("io.quorumlock");
 				Lease held = manager.acquire(LeaseRequest.of("job"))) {

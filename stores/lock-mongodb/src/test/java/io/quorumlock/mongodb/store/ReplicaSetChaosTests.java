@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordLockManagerFactory;
 import io.quorumlock.records.node.RecordStoreException;
 import io.quorumlock.records.testing.SharedNumber;
 import io.quorumlock.testkit.MongoReplicaSet;
@@ -42,7 +42,7 @@ class ReplicaSetChaosTests {
 
 	@Test
 	void electionsLoseNoLockAndNoUpdate() throws InterruptedException {
-		try (SharedNumber number = new SharedNumber((settings) -> RecordLocks.connect("mongodb",
+		try (SharedNumber number = new SharedNumber((settings) -> RecordLockManagerFactory.connect("mongodb",
 				Stores.of(Stores.settings(replicaSet.uri()), "chaos", TIMEOUT), settings,
 				RecordNodeSettings.defaults()))) {
 			number.awaitProgress();

@@ -10,7 +10,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordLockManagerFactory;
 import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.records.node.RecordStore.Clock;
 import io.quorumlock.records.testing.SharedNumber;
@@ -54,7 +54,7 @@ class ShardedClusterTests {
 	@Test
 	void failuresOfRoutersAndOfTheShardLoseNoLockAndNoUpdate() throws InterruptedException {
 		cluster.createDatabase("chaos", 1);
-		try (SharedNumber number = new SharedNumber((settings) -> RecordLocks.connect("mongodb",
+		try (SharedNumber number = new SharedNumber((settings) -> RecordLockManagerFactory.connect("mongodb",
 				Stores.of(Stores.settings(cluster.uri()), "chaos", TIMEOUT), settings,
 				RecordNodeSettings.defaults()))) {
 			number.awaitProgress();
@@ -121,7 +121,7 @@ class ShardedClusterTests {
 	}
 
 	private static QuorumLockManager connect(int router, String database) {
-		return RecordLocks.connect("mongodb", Stores.of(cluster.routers().get(router).uri(), database),
+		return RecordLockManagerFactory.connect("mongodb", Stores.of(cluster.routers().get(router).uri(), database),
 				PatientSettings.of("shop", "behind-" + router, 1), RecordNodeSettings.defaults());
 	}
 

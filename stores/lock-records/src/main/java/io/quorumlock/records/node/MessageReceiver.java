@@ -32,7 +32,7 @@ final class MessageReceiver {
 
 	private final FailureLog failures;
 
-	private final MessageRefusals refusals;
+	private final RefusedMessageWarning refusals;
 
 	private final MessageLoop loop;
 
@@ -42,7 +42,7 @@ final class MessageReceiver {
 	 * Creates a receiver that does not listen yet.
 	 * @param onGap runs when listening begins and when it ends, on any thread
 	 */
-	MessageReceiver(RecordStore store, Timers thread, FailureLog failures, MessageRefusals refusals,
+	MessageReceiver(RecordStore store, Timers thread, FailureLog failures, RefusedMessageWarning refusals,
 			BooleanSupplier isConnected, Runnable onGap) {
 		this.store = store;
 		this.thread = thread;

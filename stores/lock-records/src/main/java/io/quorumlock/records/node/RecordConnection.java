@@ -6,8 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.node.worker.WorkerConnection;
@@ -30,9 +30,9 @@ final class RecordConnection implements WorkerConnection {
 
 	private final RecordVoter voter;
 
-	private final RecordInstances instances;
+	private final RecordInstanceRegistry instances;
 
-	private final MessageRefusals refusals;
+	private final RefusedMessageWarning refusals;
 
 	private final Runnable onMessages;
 
@@ -47,8 +47,8 @@ final class RecordConnection implements WorkerConnection {
 	 * Opens the store.
 	 * @param onMessages asks for {@link #publish()} to be called soon
 	 */
-	RecordConnection(RecordStore store, RecordVoter voter, RecordInstances instances, MessageRefusals refusals,
-			Runnable onMessages) {
+	RecordConnection(RecordStore store, RecordVoter voter, RecordInstanceRegistry instances,
+			RefusedMessageWarning refusals, Runnable onMessages) {
 		this.store = store;
 		this.voter = voter;
 		this.instances = instances;
@@ -68,7 +68,7 @@ final class RecordConnection implements WorkerConnection {
 	}
 
 	@Override
-	public RegisteredPeers meet(Member self, String identity, @Nullable PeerNodeSet own) {
+	public RegisteredPeers meet(RegisteredLockManager self, String identity, @Nullable PeerNodeSet own) {
 		boolean isConnecting = this.meetings++ < MEETINGS_TO_CONNECT;
 		// Renewals are waiting for a store that has just come back
 		RegisteredPeers known = (isConnecting && this.isRegistered) ? this.instances.recall(own) : null;
@@ -76,12 +76,12 @@ final class RecordConnection implements WorkerConnection {
 	}
 
 	@Override
-	public Optional<Map<String, Duration>> members(Member self) {
+	public Optional<Map<String, Duration>> members(RegisteredLockManager self) {
 		return Optional.of(ask(() -> this.instances.residents(self)));
 	}
 
 	@Override
-	public void withdraw(Member self) {
+	public void withdraw(RegisteredLockManager self) {
 		this.instances.forget();
 		if (isAlive()) {
 			// The instance may be shutting down, and its last messages hand over its

@@ -31,11 +31,11 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 
 	private final RecordVoter voter;
 
-	private final RecordInstances instances;
+	private final RecordInstanceRegistry instances;
 
 	private final Timers thread;
 
-	private final MessageRefusals refusals;
+	private final RefusedMessageWarning refusals;
 
 	private final MessageReceiver receiver;
 
@@ -57,9 +57,9 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 		this.store = store;
 		this.voter = new RecordVoter(store, new NodeRules(settings.maxClockSkew(), settings.fenceRetention()), ticker,
 				Entropy.system(), RecordLeaseNode::pause);
-		this.instances = new RecordInstances(store, ticker);
+		this.instances = new RecordInstanceRegistry(store, ticker);
 		this.thread = timers;
-		this.refusals = new MessageRefusals(name);
+		this.refusals = new RefusedMessageWarning(name);
 		this.receiver = new MessageReceiver(store, timers, failures(), this.refusals, this::connected,
 				() -> onWorker("checking for lost data", this::checkMarker));
 		failures().leaveToStatus(RecordLeaseNode::isOutage);

@@ -26,7 +26,7 @@ public final class RecordVoter {
 
 	private final RecordStoreAccess records;
 
-	private final NameWrites names;
+	private final NameRecordWriter names;
 
 	private final RecordCleanup cleanup;
 
@@ -40,7 +40,7 @@ public final class RecordVoter {
 	 */
 	public RecordVoter(RecordStore store, NodeRules rules, Ticker ticker, Entropy entropy, Consumer<Duration> pause) {
 		this.records = new RecordStoreAccess(store, rules, new RecordStopwatch(ticker, entropy), pause);
-		this.names = new NameWrites(this.records);
+		this.names = new NameRecordWriter(this.records);
 		this.cleanup = new RecordCleanup(this.records);
 		this.bookmark = new BookmarkRecord(store, ticker);
 	}

@@ -54,7 +54,7 @@ final class RecordWriteBatch {
 
 	private final RecordStoreAccess records;
 
-	private final NameWrites names;
+	private final NameRecordWriter names;
 
 	private final List<PendingOperation> open;
 
@@ -62,7 +62,8 @@ final class RecordWriteBatch {
 
 	private int attempts;
 
-	RecordWriteBatch(RecordStoreAccess records, NameWrites names, List<PendingOperation> requests, long connection) {
+	RecordWriteBatch(RecordStoreAccess records, NameRecordWriter names, List<PendingOperation> requests,
+			long connection) {
 		this.records = records;
 		this.names = names;
 		this.open = new ArrayList<>(requests);

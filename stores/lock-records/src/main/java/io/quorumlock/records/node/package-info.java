@@ -20,7 +20,7 @@
  * ({@code RecordSnapshot}).</li>
  * <li><b>After a write without an answer, rewrite those names before any other name.</b>
  * Otherwise a late acquire could land behind its own release, and nobody would ever
- * release it ({@code NameWrites}).</li>
+ * release it ({@code NameRecordWriter}).</li>
  * <li><b>After writing a name, confirm the marker.</b> The name may have been missing or
  * unchanged only because the store was emptied or restored
  * ({@code RecordWriteBatch}).</li>

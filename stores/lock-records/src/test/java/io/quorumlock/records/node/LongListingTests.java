@@ -35,7 +35,7 @@ class LongListingTests {
 				return new Page(Map.of(prefix + pages.incrementAndGet(), new Stored("1", "")), true);
 			}
 		};
-		try (QuorumLockManager manager = RecordLocks.connect("store", endless,
+		try (QuorumLockManager manager = RecordLockManagerFactory.connect("store", endless,
 				LockAssembly.defaultsOnDisk("shop", "ann"), RecordNodeSettings.defaults())) {
 			assertThat(manager.engine().monitor().heldLocks().toCompletableFuture().join().complete()).isFalse();
 			// A slow machine reads fewer pages

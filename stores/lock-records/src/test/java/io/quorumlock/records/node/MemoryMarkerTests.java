@@ -31,7 +31,8 @@ class MemoryMarkerTests extends MarkerContract {
 
 	@Override
 	protected QuorumLockManager start(int store, QuorumSettings settings) {
-		return RecordLocks.connect("memory", records(store).client(), settings, RecordNodeSettings.defaults());
+		return RecordLockManagerFactory.connect("memory", records(store).client(), settings,
+				RecordNodeSettings.defaults());
 	}
 
 	/** The store shows no signs of use, so only the running instance can tell. */

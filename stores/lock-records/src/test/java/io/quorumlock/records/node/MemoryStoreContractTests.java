@@ -31,7 +31,7 @@ class MemoryStoreContractTests extends RecordStoreContract {
 		AtomicInteger opened = new AtomicInteger();
 		AtomicInteger refused = new AtomicInteger();
 		try (SharedNumber number = new SharedNumber(
-				(settings) -> RecordLocks.connect("memory", new ForwardingStore(connect()) {
+				(settings) -> RecordLockManagerFactory.connect("memory", new ForwardingStore(connect()) {
 					@Override
 					public void open() {
 						opened.incrementAndGet();
@@ -53,7 +53,7 @@ class MemoryStoreContractTests extends RecordStoreContract {
 	void threeInstancesLoseNoUpdateWhileRequestsFail() throws InterruptedException {
 		AtomicInteger writes = new AtomicInteger();
 		try (SharedNumber number = new SharedNumber(
-				(settings) -> RecordLocks.connect("memory", new ForwardingStore(connect()) {
+				(settings) -> RecordLockManagerFactory.connect("memory", new ForwardingStore(connect()) {
 					@Override
 					public Written write(List<Write> all, List<String> thenRead) {
 						Written written = super.write(all, thenRead);

@@ -24,8 +24,8 @@ class ReconnectTests {
 
 	@Test
 	void renewalComesFirst() throws InterruptedException {
-		try (QuorumLockManager manager = RecordLocks.connect("memory", this.store, PatientSettings.of("shop", "ann", 1),
-				RecordNodeSettings.defaults())) {
+		try (QuorumLockManager manager = RecordLockManagerFactory.connect("memory", this.store,
+				PatientSettings.of("shop", "ann", 1), RecordNodeSettings.defaults())) {
 			Lease lease = manager.acquire(LeaseRequest.of("job"));
 			this.store.isDown = true;
 			manager.health();

@@ -13,7 +13,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordLockManagerFactory;
 import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.records.node.RecordStore.Stored;
 import io.quorumlock.records.node.RecordStore.Write;
@@ -175,7 +175,7 @@ public abstract class RecordStoreContract {
 				return false;
 			}
 		};
-		return RecordLocks.connect("store", unused, PatientSettings.of("shop", instance, 1),
+		return RecordLockManagerFactory.connect("store", unused, PatientSettings.of("shop", instance, 1),
 				RecordNodeSettings.defaults());
 	}
 

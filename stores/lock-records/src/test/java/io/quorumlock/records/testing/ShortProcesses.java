@@ -9,7 +9,7 @@ import io.quorumlock.assembly.LockAssembly;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.records.RecordNodeSettings;
-import io.quorumlock.records.node.RecordLocks;
+import io.quorumlock.records.node.RecordLockManagerFactory;
 import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
@@ -52,7 +52,7 @@ public final class ShortProcesses {
 		QuorumSettings settings = new QuorumSettings("shop", "job", 1, LEASE, usual.waitTime(), null,
 				usual.nodeTimeout(), usual.drift(), usual.retry())
 			.withStoreTimeout(usual.storeTimeout());
-		try (QuorumLockManager process = RecordLocks.connect("store", this.stores.get(), settings,
+		try (QuorumLockManager process = RecordLockManagerFactory.connect("store", this.stores.get(), settings,
 				RecordNodeSettings.defaults())) {
 			return process.tryAcquireAsync(request).toCompletableFuture().handle((lease, failure) -> {
 				if (failure == null) {

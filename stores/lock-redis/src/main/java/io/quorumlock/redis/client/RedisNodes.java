@@ -15,7 +15,7 @@ import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
 import io.quorumlock.redis.connection.ShardedNode;
-import io.quorumlock.redis.registry.RedisServers;
+import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.TimedWaits;
@@ -53,7 +53,7 @@ public final class RedisNodes implements AutoCloseable {
 			NodeSetGuardSettings guard) {
 		RedisNodes result = new RedisNodes(guard);
 		try {
-			RedisServers servers = new RedisServers(result.guard);
+			ServerIdentityTracker servers = new ServerIdentityTracker(result.guard);
 			addresses.forEach((address) -> result.add(address, settings, servers));
 			result.start(settings.handshakeTimeout());
 			return result;
@@ -64,7 +64,7 @@ public final class RedisNodes implements AutoCloseable {
 		}
 	}
 
-	private void add(RedisAddress address, RedisNodeSettings settings, RedisServers servers) {
+	private void add(RedisAddress address, RedisNodeSettings settings, ServerIdentityTracker servers) {
 		if (mayChange(address) && !settings.failover()) {
 			throw new IllegalArgumentException("The address '" + address.name()
 					+ "' must be an independent Redis server, as a failover may silently lose grants; accept that with "
@@ -77,7 +77,7 @@ public final class RedisNodes implements AutoCloseable {
 			// All parts are on the same cluster, so only the first part registers with
 			// the guard
 			parts.add(new LettuceLeaseNode((i > 0) ? address.name() + "#" + i : address.name(), address.uris(),
-					LeaseScript.key(i), client, settings, (i > 0) ? new RedisServers() : servers, timers()));
+					LeaseScript.key(i), client, settings, (i > 0) ? new ServerIdentityTracker() : servers, timers()));
 		}
 		this.connections.addAll(parts);
 		this.nodes.add((parts.size() > 1) ? new ShardedNode(address.name(), List.copyOf(parts)) : parts.get(0));

@@ -6,7 +6,7 @@ import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.UnfitServerException;
-import io.quorumlock.redis.registry.RedisServers;
+import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.script.ServerError;
 import io.quorumlock.redis.script.ServerInfo;
@@ -22,7 +22,7 @@ final class Handshake {
 	}
 
 	static CompletionStage<String> perform(RedisAsyncCommands<String, String> commands, String key, String node,
-			RedisNodeSettings settings, RedisServers servers) {
+			RedisNodeSettings settings, ServerIdentityTracker servers) {
 		CompletionStage<String> run = commands.info().thenApply((info) -> {
 			ServerInfo server = ServerInfo.parse(info);
 			String id = server.requireFit(node, settings);

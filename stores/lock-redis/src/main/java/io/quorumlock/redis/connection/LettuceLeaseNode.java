@@ -21,7 +21,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeLifecycle;
-import io.quorumlock.redis.registry.RedisServers;
+import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.BatchCodec;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
@@ -71,7 +71,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 
 	private final RedisNodeSettings settings;
 
-	private final RedisServers servers;
+	private final ServerIdentityTracker servers;
 
 	private final Timers thread;
 
@@ -107,7 +107,7 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	 * several members of a Redis Cluster
 	 */
 	public LettuceLeaseNode(String name, List<RedisURI> uris, String key, RedisClient client,
-			RedisNodeSettings settings, RedisServers servers, Timers timers) {
+			RedisNodeSettings settings, ServerIdentityTracker servers, Timers timers) {
 		this.name = name;
 		this.key = key;
 		this.client = client;

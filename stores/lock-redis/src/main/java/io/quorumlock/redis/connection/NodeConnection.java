@@ -24,8 +24,8 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.FailureLog;
-import io.quorumlock.redis.registry.RedisServers;
 import io.quorumlock.redis.registry.ServerConnection;
+import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.BatchCodec;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.script.ServerError;
@@ -129,8 +129,8 @@ final class NodeConnection implements ServerConnection {
 	 * connection if they take longer than the limit.
 	 * @param former the last connection that was ready, if any
 	 */
-	CompletionStage<Void> start(String node, RedisServers servers, Duration limit, @Nullable NodeConnection former,
-			boolean hasSentinels) {
+	CompletionStage<Void> start(String node, ServerIdentityTracker servers, Duration limit,
+			@Nullable NodeConnection former, boolean hasSentinels) {
 		LettuceConnections.onDisconnect(this.connection, () -> this.thread.runOrQueue(() -> end("connection lost")));
 		CompletionStage<Void> handshake = this.thread
 			.bring(Handshake.perform(this.connection.async(), this.key, node, this.settings, servers))

@@ -12,9 +12,9 @@ import java.util.concurrent.CompletionStage;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetRegistry;
 import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.script.ServerError;
@@ -57,9 +57,9 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	/** The identity that the server gets if it has none yet, taken from its run id. */
 	private final String proposal;
 
-	private final Member member;
+	private final RegisteredLockManager member;
 
-	ScriptNodeSetRegistry(ServerConnection connection, String run, Member member) {
+	ScriptNodeSetRegistry(ServerConnection connection, String run, RegisteredLockManager member) {
 		this.connection = connection;
 		this.proposal = run.substring(0, IDENTITY_LENGTH);
 		this.member = member;
@@ -99,7 +99,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 			}
 			PeerNodeSet other = PeerNodeSet.read(id, String.valueOf(answer.get(i + 1)));
 			others.add(other);
-			if (Member.isOlder(id)) {
+			if (RegisteredLockManager.isOlder(id)) {
 				older.add(other.instance());
 			}
 		}

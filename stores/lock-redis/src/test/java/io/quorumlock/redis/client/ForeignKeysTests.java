@@ -6,12 +6,12 @@ import java.util.Map;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
-import io.quorumlock.redis.registry.RedisServers;
 import io.quorumlock.redis.registry.ScriptNodeSetRegistry;
+import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.RedisServer;
@@ -84,8 +84,8 @@ class ForeignKeysTests {
 	}
 
 	private LettuceLeaseNode start() {
-		RedisServers servers = new RedisServers(new NodeSetGuard(
-				NodeSetGuardSettings.of(new Member("shop", "ann/0f", TestTimeouts.LEASE_TIME), "1", 1, true),
+		ServerIdentityTracker servers = new ServerIdentityTracker(new NodeSetGuard(NodeSetGuardSettings
+			.of(new RegisteredLockManager("shop", "ann/0f", TestTimeouts.LEASE_TIME), "1", 1, true),
 				this.fixture.loop.timers()));
 		LettuceLeaseNode node = new LettuceLeaseNode("node-1", List.of(RedisURI.create(this.server.uri())),
 				LeaseScript.KEY, this.fixture.client, PatientNodes.settings(), servers, this.fixture.timeouts);

@@ -3,7 +3,7 @@ package io.quorumlock.redis.client;
 import io.lettuce.core.RedisURI;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
-import io.quorumlock.redis.registry.RedisServers;
+import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Test;
@@ -53,7 +53,7 @@ class HandshakeTests {
 
 	@Test
 	void serverVotesOnceUnderOneName() {
-		RedisServers servers = new RedisServers();
+		ServerIdentityTracker servers = new ServerIdentityTracker();
 		try (RedisServer server = RedisServer.shared();
 				NodeFixture first = new NodeFixture("node-1", RedisURI.create(server.uri()), servers).connected();
 				NodeFixture second = new NodeFixture("node-2", RedisURI.create("redis://localhost:" + server.port()),

@@ -13,7 +13,7 @@ import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
-import io.quorumlock.redis.registry.RedisServers;
+import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testkit.Await;
@@ -41,14 +41,14 @@ final class NodeFixture implements AutoCloseable {
 	}
 
 	NodeFixture(RedisURI uri, RedisNodeSettings settings) {
-		this("node-1", uri, settings, new RedisServers());
+		this("node-1", uri, settings, new ServerIdentityTracker());
 	}
 
-	NodeFixture(String name, RedisURI uri, RedisServers servers) {
+	NodeFixture(String name, RedisURI uri, ServerIdentityTracker servers) {
 		this(name, uri, PatientNodes.settings(), servers);
 	}
 
-	private NodeFixture(String name, RedisURI uri, RedisNodeSettings settings, RedisServers servers) {
+	private NodeFixture(String name, RedisURI uri, RedisNodeSettings settings, ServerIdentityTracker servers) {
 		this.client = NodeOptions.client(RedisAddress.of(name, uri), PatientNodes.settings(), this.loop);
 		this.node = new LettuceLeaseNode(name, List.of(uri), LeaseScript.KEY, this.client, settings, servers,
 				this.timeouts);

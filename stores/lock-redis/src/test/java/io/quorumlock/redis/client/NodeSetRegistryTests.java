@@ -11,13 +11,13 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.sync.RedisCommands;
-import io.quorumlock.node.set.Member;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.RegisteredInstance;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.connection.LettuceLeaseNode;
-import io.quorumlock.redis.registry.RedisServers;
+import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
@@ -269,10 +269,10 @@ class NodeSetRegistryTests {
 		}
 
 		private Instance(String id, Duration lifetime, int... servers) {
-			this.guard = new NodeSetGuard(NodeSetGuardSettings
-				.of(new Member("shop", id + "/" + Entropy.system().id(), lifetime), "1", servers.length / 2 + 1, true),
-					this.loop.timers());
-			RedisServers shared = new RedisServers(this.guard);
+			this.guard = new NodeSetGuard(NodeSetGuardSettings.of(
+					new RegisteredLockManager("shop", id + "/" + Entropy.system().id(), lifetime), "1",
+					servers.length / 2 + 1, true), this.loop.timers());
+			ServerIdentityTracker shared = new ServerIdentityTracker(this.guard);
 			for (int each : servers) {
 				RedisAddress address = RedisAddress.of("node-" + each,
 						RedisURI.create(NodeSetRegistryTests.this.uris.get(each)));

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.node.set.Member;
+import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.RedisLocks;
@@ -123,7 +123,9 @@ class SentinelFailoverTests {
 		connect("holder", TestTimeouts.LEASE_TIME, sentinel).acquire(ORDERS);
 		String members = "lock:{0}:members:shop";
 		// An instance of 0.5 with the same nodes
-		String id = Member.ofApplication("shop", "earlier", TestTimeouts.LEASE_TIME).id().replaceAll("..$", "05");
+		String id = RegisteredLockManager.ofApplication("shop", "earlier", TestTimeouts.LEASE_TIME)
+			.id()
+			.replaceAll("..$", "05");
 		this.primary.execute("EVAL \"redis.call('HSET', KEYS[1], ARGV[1], redis.call('HVALS', KEYS[1])[1])\" 1 "
 				+ members + " " + id);
 		failOver(sentinel);

@@ -1,0 +1,135 @@
+package io.quorumlock.quorum.engine;
+
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+import io.quorumlock.FencingToken;
+import io.quorumlock.LockName;
+import io.quorumlock.LossCause;
+import io.quorumlock.event.ForcedReleaseRequested;
+import io.quorumlock.event.LockListener;
+import io.quorumlock.internal.ReadWriteLockNames;
+import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.lease.LeaseGroups;
+import io.quorumlock.quorum.lease.QuorumLease;
+import io.quorumlock.status.NodeOwnerReport;
+
+/**
+ * Takes locks away from their holders at an operator's request. If the holder is on
+ * another instance, this class sends that instance a message through the nodes. The other
+ * instance acts on the message only if it accepts forced releases.
+ */
+final class ForcedReleaseHandler {
+
+	private final LockEngine engine;
+
+	private final LockMonitor monitor;
+
+	private final LockListener events;
+
+	private final LeaseGroups groups;
+
+	private boolean accepts;
+
+	ForcedReleaseHandler(LockEngine engine, LockMonitor monitor, LockListener events, LeaseGroups groups) {
+		this.engine = engine;
+		this.monitor = monitor;
+		this.events = events;
+		this.groups = groups;
+	}
+
+	/**
+	 * Takes a lock away from its holder on this instance. Only the engine thread may call
+	 * this method.
+	 * @return whether this instance held the lock with that token
+	 */
+	boolean carryOut(LockName lock, FencingToken token) {
+		Optional<QuorumLease> held = this.groups.leases()
+			.filter((lease) -> ReadWriteLockNames.whole(lease.lock()).covers(lock) && isHeld(lease, token))
+			.findAny();
+		return held.isPresent() && takeAway(held.get(), token);
+	}
+
+	/**
+	 * Asks the nodes which instance holds a lock, and asks that instance to release it.
+	 * @return a stage with the public id of that instance, which is empty if the nodes
+	 * name no other instance with that token
+	 */
+	CompletionStage<Optional<String>> request(LockName lock, FencingToken token) {
+		return this.monitor.queryOwner(lock).thenApply((reports) -> {
+			Optional<String> holder = reports.stream()
+				.filter((node) -> token.equals(node.token()))
+				.map(NodeOwnerReport::holder)
+				.filter(Objects::nonNull)
+				.filter((instance) -> !instance.equals(self()))
+				.findFirst();
+			holder.ifPresent((instance) -> request(lock, token, instance));
+			return holder;
+		});
+	}
+
+	private void request(LockName lock, FencingToken token, String holder) {
+		String name = this.engine.settings().fullNames(lock).get(0);
+		this.engine.announce(channel(), new ForcedReleaseRequest(holder, self(), token, name).text());
+		this.events.onEvent(new ForcedReleaseRequested(lock, token, self(), holder));
+	}
+
+	/**
+	 * Starts to accept the requests of other instances. Only the engine thread may call
+	 * this method.
+	 */
+	void accept() {
+		if (!this.accepts) {
+			this.accepts = true;
+			this.engine.listen(channel(), this::heard);
+		}
+	}
+
+	private void heard(String text) {
+		ForcedReleaseRequest request = ForcedReleaseRequest.read(text);
+		if (request == null || !request.to().equals(self())) {
+			return;
+		}
+		this.groups.leases()
+			.filter((lease) -> isMeant(lease, request.name()) && isHeld(lease, request.token()))
+			.findAny()
+			.ifPresent((lease) -> {
+				this.events.onEvent(new ForcedReleaseRequested(ReadWriteLockNames.whole(lease.lock()), request.token(),
+						request.from(), request.to()));
+				takeAway(lease, request.token());
+			});
+	}
+
+	/** Returns {@code false} if the caller with this token has just released the lock. */
+	private static boolean takeAway(QuorumLease lease, FencingToken token) {
+		if (lease.token() == token.value()) {
+			// The token that the nodes report stands for all callers of the lease
+			lease.lose(LossCause.FORCED);
+			return true;
+		}
+		CallerLease holder = lease.callerLease();
+		return holder != null && holder.token() == token.value() && holder.revoke(LossCause.FORCED);
+	}
+
+	private boolean isMeant(QuorumLease lease, String name) {
+		return this.engine.settings().fullNames(ReadWriteLockNames.whole(lease.lock())).contains(name);
+	}
+
+	private static boolean isHeld(QuorumLease lease, FencingToken token) {
+		// After a hand-off, the nodes still report the first token of the lease
+		return lease.callers()
+			.stream()
+			.anyMatch(
+					(caller) -> caller.isHeld() && (caller.token() == token.value() || lease.token() == token.value()));
+	}
+
+	private String self() {
+		return this.engine.settings().instanceId();
+	}
+
+	private String channel() {
+		return "locks:" + this.engine.settings().namespace();
+	}
+
+}

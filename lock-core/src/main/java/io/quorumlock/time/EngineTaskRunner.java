@@ -1,0 +1,33 @@
+package io.quorumlock.time;
+
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.RejectedExecutionException;
+
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Runs the tasks of an engine, so that all {@link Timers} treat a failure alike. */
+final class EngineTaskRunner {
+
+	private static final Logger logger = LoggerFactory.getLogger(EngineTaskRunner.class);
+
+	private EngineTaskRunner() {
+	}
+
+	/**
+	 * Runs a task on this thread, and logs what it throws. A rejection is expected, and
+	 * is not logged, once the engine's executor has been shut down.
+	 */
+	static void run(Runnable task, ExecutorService executor) {
+		try {
+			TracingSuppression.runOutside(task);
+		}
+		catch (Throwable ex) {
+			boolean cameTooLate = ex instanceof RejectedExecutionException && executor.isShutdown();
+			if (!cameTooLate) {
+				logger.error("A task of the lock engine failed unexpectedly. Please report this as a bug", ex);
+			}
+		}
+	}
+
+}

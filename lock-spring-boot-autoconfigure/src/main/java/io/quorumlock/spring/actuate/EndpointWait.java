@@ -1,0 +1,30 @@
+package io.quorumlock.spring.actuate;
+
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+
+import org.jspecify.annotations.Nullable;
+
+/** Lets an endpoint wait for an answer of the lock engine or the election. */
+public final class EndpointWait {
+
+	// An answer normally comes within the node timeout. This limit only guards against a
+	// thread that hangs
+	private static final long LIMIT_SECONDS = 10;
+
+	private EndpointWait() {
+	}
+
+	/** Returns the answer, or {@code null} if it has failed or has not come in time. */
+	public static <T> @Nullable T await(CompletionStage<T> answer) throws InterruptedException {
+		try {
+			return answer.toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+		}
+		catch (ExecutionException | TimeoutException ex) {
+			return null;
+		}
+	}
+
+}

@@ -1,0 +1,24 @@
+package io.quorumlock.spring.actuate.console;
+
+import java.time.Instant;
+import java.util.List;
+
+import io.quorumlock.election.Leader;
+import io.quorumlock.status.HeldLocks;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data that the console page shows about all instances. Waits are sorted longest
+ * first, and the other events latest first.
+ */
+record ConsoleOverview(String instance, String namespace, Instant at, StoreTable store, HeldLocks locks,
+		List<Role> roles, List<HistoryEvent> waits, List<HistoryEvent> holds, List<HistoryEvent> losses,
+		List<HistoryEvent> terms) {
+
+	/**
+	 * A role, with its leader if one is known, and the instance ids of its candidates.
+	 */
+	record Role(String name, @Nullable Leader leader, List<String> candidates) {
+	}
+
+}

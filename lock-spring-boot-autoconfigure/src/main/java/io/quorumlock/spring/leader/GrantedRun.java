@@ -1,8 +1,0 @@
-package io.quorumlock.spring.leader;
-
-import io.quorumlock.spring.method.call.BeanMethod;
-
-/** A method to call when its role is granted. */
-record GrantedRun(String role, BeanMethod method) {
-
-}

@@ -1,0 +1,112 @@
+package io.quorumlock.spring.lock.advice;
+
+import java.time.Duration;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockManager;
+import io.quorumlock.LockName;
+import io.quorumlock.spring.lock.key.CallKeys;
+import io.quorumlock.spring.method.call.CallLeaseSource;
+import io.quorumlock.spring.method.call.LeaseSourceResolver;
+import io.quorumlock.spring.method.call.MethodCall;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.run.JobLeaseSource;
+import io.quorumlock.spring.schedule.run.ScheduledCall;
+import io.quorumlock.spring.schedule.timing.JobDefinition;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Decides for each call of a {@code @DistributedLock} method which lock it needs and how
+ * it acquires that lock. The resolver evaluates the key, builds the {@link LeaseRequest}
+ * and returns a {@link CallLeaseSource}. It acquires nothing itself.
+ * <p>
+ * There are three kinds of calls:
+ * <ul>
+ * <li>An ordinary call gets a {@link LockLeaseSource}, which asks the
+ * {@link LockManager}.
+ * <li>A scheduled run gets a {@link JobLeaseSource} around the {@link LockLeaseSource},
+ * which skips the method unless the job is due. A run is either the scheduler's call of a
+ * {@code @Scheduled} method, or a call that the {@link JobCoordinator} claims within a
+ * task that was scheduled from code. If other code calls a {@code @Scheduled} method, the
+ * call is an ordinary one.
+ * <li>In observe mode, every call gets a {@link LockLeaseSource} that does not wait and
+ * that only reports a refusal. Jobs are not coordinated. If the key is illegal, the call
+ * gets no source, and the method runs as if it had no annotation.
+ * </ul>
+ * <p>
+ * The resolver runs on the caller's thread, even if a reactive method acquires its lock
+ * later. It has to, because thread-local state tells whether the scheduler made the call.
+ * The key is therefore evaluated once per call, not once per subscription.
+ * <p>
+ * The resolver keeps no state between calls and is thread-safe. It receives its
+ * collaborators as suppliers, because Spring creates advisors before ordinary beans. A
+ * bean that was created that early would miss its own proxies.
+ */
+public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDefinition> {
+
+	private final Supplier<LockManager> locks;
+
+	private final @Nullable Supplier<WouldHaveBlockedReporter> observed;
+
+	private final Supplier<JobCoordinator> coordinator;
+
+	private final boolean formerArrayKeys;
+
+	/**
+	 * Creates a resolver.
+	 * @param locks supplies the lock manager at the first call
+	 * @param observed in observe mode, supplies the receiver of calls that would have
+	 * been blocked; {@code null} if locks are enforced
+	 * @param coordinator supplies the coordinator of jobs at the first scheduled run
+	 * @param formerArrayKeys whether a call whose key is a {@code byte[]} or
+	 * {@code char[]} must also exclude instances of versions up to 0.3
+	 */
+	public LockLeaseSourceResolver(Supplier<LockManager> locks, @Nullable Supplier<WouldHaveBlockedReporter> observed,
+			Supplier<JobCoordinator> coordinator, boolean formerArrayKeys) {
+		this.locks = SingletonSupplier.of(locks);
+		this.observed = (observed != null) ? SingletonSupplier.of(observed) : null;
+		this.coordinator = SingletonSupplier.of(coordinator);
+		this.formerArrayKeys = formerArrayKeys;
+	}
+
+	@Override
+	public @Nullable CallLeaseSource source(LockDefinition definition, MethodCall call) {
+		if (this.observed != null) {
+			return observed(definition, call, this.observed.get());
+		}
+		JobDefinition job = definition.job();
+		CallKeys keys = definition.keys(call, this.formerArrayKeys);
+		LeaseRequest request = definition.request(keys.lock());
+		LockLeaseSource locked = new LockLeaseSource(this.locks.get(), request, keys.legacyKeys(), definition, null);
+		boolean isFromCode = JobCoordinator.isInTaskFromCode();
+		boolean isJob = job != null && (!isFromCode || this.coordinator.get().registry().hasOwnSchedule(job));
+		if (!isJob && !isFromCode) {
+			return locked;
+		}
+		Function<ScheduledCall, CallLeaseSource> once = (scheduled) -> new LockLeaseSource(this.locks.get(),
+				LockDefinition.scheduled(request, scheduled), keys.legacyKeys(), definition, null);
+		LockName exclusive = definition.suitsJob() ? definition.jobLock().lock() : null;
+		return (job != null && isJob) ? JobLeaseSource.of(job, call, this.coordinator, locked, once)
+				: JobLeaseSource.of(this.coordinator.get().claimFromCode(call, exclusive), locked, once);
+	}
+
+	private @Nullable CallLeaseSource observed(LockDefinition definition, MethodCall call,
+			WouldHaveBlockedReporter reports) {
+		CallKeys keys;
+		LeaseRequest request;
+		try {
+			keys = definition.keys(call, this.formerArrayKeys);
+			request = definition.request(keys.lock()).withWaitTime(Duration.ZERO);
+		}
+		catch (IllegalArgumentException ex) {
+			reports.refused(LockName.of(definition.name()).in(definition.scope()), ex);
+			return null;
+		}
+		return new LockLeaseSource(this.locks.get(), request, keys.legacyKeys(), definition, reports);
+	}
+
+}

@@ -1,0 +1,92 @@
+package io.quorumlock.spring.transaction;
+
+import java.util.List;
+import java.util.regex.Pattern;
+
+import io.quorumlock.Lease;
+import io.quorumlock.internal.CombinedLease;
+import io.quorumlock.internal.SharedLease;
+import io.quorumlock.log.WarnOnce;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.ActionContext;
+import io.quorumlock.spring.method.call.AmbientTransaction;
+import io.quorumlock.spring.reads.StaleReadGuard;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
+/**
+ * Connects {@code LockManager.execute} to the caller's transaction and to the data that
+ * the caller has read. Unlike an annotated method, {@code execute} promises to release
+ * its lock when the action ends. If that is before a commit, each calling method gets one
+ * warning.
+ */
+public final class TransactionalActionContext implements ActionContext {
+
+	private static final Logger logger = LoggerFactory.getLogger(TransactionalActionContext.class);
+
+	/** The classes between the application's call and the lock manager. */
+	private static final Pattern GO_BETWEENS = Pattern.compile("(java|jdk|org\\.springframework)\\..*"
+			+ "|io\\.quorumlock\\.(LockManager|(quorum|job|kotlin|spring\\.schedule)\\..*)");
+
+	private final SpringTransaction transaction;
+
+	private final WithinTransaction policy;
+
+	private final @Nullable StaleReadGuard reads;
+
+	private final WarnOnce warnOnce = new WarnOnce(logger);
+
+	public TransactionalActionContext(SpringTransaction transaction, WithinTransaction policy,
+			@Nullable StaleReadGuard reads) {
+		this.transaction = transaction;
+		this.policy = policy;
+		this.reads = reads;
+	}
+
+	@Override
+	public List<SharedLease> kept() {
+		return this.transaction.kept();
+	}
+
+	@Override
+	public @Nullable Runnable beforeAction(boolean acquired) {
+		if (TransactionSynchronizationManager.getResourceMap().isEmpty()) {
+			return null;
+		}
+		List<Lease> parts = CombinedLease.partsOf(Lease.current());
+		kept().stream().filter((kept) -> parts.contains(kept.lease())).forEach(this.transaction::enter);
+		if (acquired && Lease.current().permits() == 1 && commitsLater()) {
+			warn(caller());
+		}
+		AmbientTransaction.Scope scope = (this.reads != null)
+				? this.reads.beforeAction(TransactionalActionContext::caller, acquired) : null;
+		return (scope != null) ? scope::close : null;
+	}
+
+	private boolean commitsLater() {
+		return this.policy != WithinTransaction.IMMEDIATE && SpringTransaction.isActive()
+				&& !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+				&& !LeaseTransactionListener.isCommitting();
+	}
+
+	private void warn(String caller) {
+		this.warnOnce.about(caller)
+			.log("{} takes a lock in code within a transaction, and releases it before the commit, so updates "
+					+ "can be lost. Begin the transaction inside the locked action, or use @DistributedLock. "
+					+ "You can ignore this warning if the action writes nothing in the caller's transaction", caller);
+	}
+
+	private static String caller() {
+		return StackWalker.getInstance()
+			.walk((frames) -> frames
+				.dropWhile((frame) -> !frame.getClassName().equals(QuorumLockManager.class.getName()))
+				.dropWhile((frame) -> GO_BETWEENS.matcher(frame.getClassName()).matches())
+				.findFirst())
+			.map((frame) -> frame.getClassName() + "." + frame.getMethodName())
+			.orElse("A caller of LockManager.execute");
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.quorumlock.jdbc.store;
+
+import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+
+import io.quorumlock.jdbc.store.Fence.State;
+
+/**
+ * A transaction that enters one table of the {@link Fence}. It runs statements that call
+ * the table {@code lock_fence}.
+ *
+ * @param table the real name of the table
+ * @param connection the connection of the transaction
+ * @param dialect the dialect of the connection
+ * @param state what the transaction has done so far
+ * @param seconds the limit for each statement, or 0 for none
+ */
+record FenceTableCheck(String table, Connection connection, Dialect dialect, State state, int seconds) {
+
+	/** The savepoint between raising the tokens and the work of a new transaction. */
+	static final String BEGINNING = "begun_under_lock";
+
+	static final String SET_SAVEPOINT = "savepoint " + BEGINNING;
+
+	FenceTableCheck(String table, Connection connection, State state, int seconds) throws SQLException {
+		this(table, connection, Dialect.of(connection), state, seconds);
+	}
+
+	/** Sets the savepoint if the transaction is new, and returns {@code true}. */
+	boolean setSavepoint() throws SQLException {
+		if (this.state == State.NEW) {
+			PlainSql.execute(this.connection, SET_SAVEPOINT);
+		}
+		return true;
+	}
+
+	/** Commits, and keeps the schema and the role of the tenant. */
+	void commit() throws SQLException {
+		PostgresTenant tenant = (this.dialect == Dialect.POSTGRESQL) ? PostgresTenant.of(this.connection) : null;
+		this.connection.commit();
+		if (tenant != null) {
+			tenant.restore(this.connection);
+		}
+	}
+
+	/** Returns the first column of each row that a query finds. */
+	List<Long> query(String sql, List<Object> values) throws SQLException {
+		return run(sql, values, (statement) -> PlainSql.readAll(statement.getResultSet(), (row) -> row.getLong(1)));
+	}
+
+	/** Returns the update count of a statement. */
+	int change(String sql, List<Object> values) throws SQLException {
+		return run(sql, values, Statement::getUpdateCount);
+	}
+
+	/** Runs a statement, which may have a savepoint ahead of it, and reads its result. */
+	private <T> T run(String sql, List<Object> values, Result<T> result) throws SQLException {
+		String savepoint = sql.startsWith("savepoint") ? sql.substring(0, sql.indexOf(';') + 1) : "";
+		String own = sql.substring(savepoint.length()).replace("lock_fence", this.table);
+		boolean serverLimits = this.dialect == Dialect.POSTGRESQL && this.seconds > 0;
+		boolean autoCommit = serverLimits && this.connection.getAutoCommit();
+		// The savepoint comes first, so that a return to it also restores the timeouts
+		try (PreparedStatement statement = this.connection.prepareStatement(
+				savepoint + (serverLimits ? PostgresTimeouts.around(own, this.seconds, autoCommit) : own))) {
+			PlainSql.bind(statement, values);
+			// With auto-commit, some modes of the driver send each part as a transaction
+			execute(statement, (serverLimits && !autoCommit) ? 0 : this.seconds);
+			if (!savepoint.isEmpty()) {
+				statement.getMoreResults();
+			}
+			if (serverLimits) {
+				statement.getMoreResults();
+			}
+			return result.read(statement);
+		}
+		catch (SQLException ex) {
+			throw PrimaryKeyCheck.explainForFence(this.table, ForeignTableException.explain(this.table, ex));
+		}
+	}
+
+	private void execute(PreparedStatement statement, int limit) throws SQLException {
+		if (this.dialect == Dialect.MARIADB) {
+			ClientTimeout.execute(statement, limit);
+			return;
+		}
+		// See H2LockTimeout
+		if (this.dialect != Dialect.H2) {
+			statement.setQueryTimeout(limit);
+		}
+		statement.execute();
+	}
+
+	@FunctionalInterface
+	private interface Result<T> {
+
+		T read(Statement statement) throws SQLException;
+
+	}
+
+}

@@ -1,0 +1,126 @@
+package io.quorumlock.redis.registry;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.UnfitServerException;
+import io.quorumlock.node.set.NodeSetGuard;
+import io.quorumlock.node.set.NodeSetRegistry;
+import io.quorumlock.node.set.RegisteredLockManager;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tracks which Redis server is behind each node of a quorum. It keeps one server from
+ * voting twice under different names. Through the {@link NodeSetGuard}, it also keeps
+ * this instance from using a server with which it and another instance could both acquire
+ * a lock.
+ */
+public final class ServerIdentityTracker {
+
+	/** The name of the node that is connected to each server, by the server's run id. */
+	private final Map<String, String> nodes = new HashMap<>();
+
+	private final Map<String, Boolean> persistent = new ConcurrentHashMap<>();
+
+	private final @Nullable NodeSetGuard guard;
+
+	/**
+	 * Creates an instance that does not compare its nodes with those of other instances.
+	 */
+	public ServerIdentityTracker() {
+		this.guard = null;
+	}
+
+	/** Creates an instance that compares its nodes with those of other instances. */
+	public ServerIdentityTracker(NodeSetGuard guard) {
+		this.guard = guard;
+	}
+
+	/**
+	 * Returns the key under which the instances of the namespace register on each server,
+	 * or an empty string if this instance does not register.
+	 */
+	public String membersKey() {
+		return (this.guard != null) ? ScriptNodeSetRegistry.PEERS_KEY + this.guard.member().namespace() : "";
+	}
+
+	/**
+	 * Records that a node is connected to the server with the given run id. Any thread
+	 * may call this.
+	 * @throws UnfitServerException if another node is already connected to that server
+	 */
+	public synchronized void claim(String run, String node) {
+		String other = this.nodes.putIfAbsent(run, node);
+		if (other != null && !other.equals(node)) {
+			throw new UnfitServerException(NodeProblem.Kind.DUPLICATE, "it is the same server as " + other
+					+ ", and a server votes only once; remove one of the two from lock.nodes");
+		}
+	}
+
+	/**
+	 * Checks for conflicts with other instances before a node is used. Called on the
+	 * engine's thread only.
+	 * @return a stage that completes when the node may be used, or fails with an
+	 * {@link UnfitServerException} if it must not be used
+	 */
+	public CompletionStage<Void> use(String node, String run, ServerConnection connection) {
+		NodeSetGuard guard = this.guard;
+		if (guard == null) {
+			return CompletableFuture.completedFuture(null);
+		}
+		NodeSetRegistry registry = new ScriptNodeSetRegistry(connection, run, guard.member());
+		connection.onEnd(() -> guard.lost(node, registry));
+		return guard.use(node, registry);
+	}
+
+	/**
+	 * Asks a server whether an instance of a version before 1.0 is registered there.
+	 * Called on the engine's thread only.
+	 * @return a stage that completes with {@code false} if the server cannot tell
+	 */
+	public CompletionStage<Boolean> hasEarlierVersions(String run, ServerConnection connection) {
+		NodeSetGuard guard = this.guard;
+		if (guard == null) {
+			return CompletableFuture.completedFuture(false);
+		}
+		return new ScriptNodeSetRegistry(connection, run, guard.member()).members()
+			.thenApply((members) -> members.keySet().stream().anyMatch(RegisteredLockManager::isBeforeVersion1))
+			.exceptionally((failure) -> false);
+	}
+
+	/**
+	 * Records that a node is no longer connected to its server. Any thread may call this.
+	 */
+	public synchronized void release(String node) {
+		this.nodes.values().removeIf(node::equals);
+	}
+
+	/**
+	 * Stops using a node, because this instance is shutting down. Called on the engine's
+	 * thread only.
+	 */
+	public void leave(String node) {
+		release(node);
+		if (this.guard != null) {
+			this.guard.release(node);
+		}
+	}
+
+	/** Records whether the server of a node keeps its data across a restart. */
+	public void setPersistent(String node, boolean persistent) {
+		this.persistent.put(node, persistent);
+	}
+
+	/**
+	 * Returns whether the server of a node keeps its data across a restart, as of the
+	 * last connection.
+	 */
+	public boolean isPersistent(String node) {
+		return this.persistent.getOrDefault(node, false);
+	}
+
+}
