@@ -17,8 +17,10 @@ import io.quorumlock.LockName;
 public final class ReadWriteLockNames {
 
 	/**
-	 * The number of slots. All instances must agree on it, so it cannot change without a
-	 * migration.
+	 * The number of slots. It is a part of the stored format: a writer takes only the
+	 * slots that it knows, so it would not exclude a reader on a further slot. To raise
+	 * the number, all writers have to take the new slots one version before any reader
+	 * does. The limit on the length of a queue is unrelated.
 	 */
 	public static final int READER_SLOTS = 32;
 

@@ -3,10 +3,11 @@
  * further rules for the nodes. This package is internal and may change in any version.
  * Begin with {@code ReadWriteLocks}, the entry point.
  * <p>
- * A read-write lock consists of the lock itself, a <em>gate</em> and 32 <em>reader
- * slots</em>. All readers of an instance hold one slot together, and a writer holds every
- * slot. A reader and a writer therefore exclude each other as two holders of an ordinary
- * lock do. Everything else in this package only decides whose turn it is:
+ * A read-write lock consists of the lock itself, a <em>gate</em> and
+ * {@value io.quorumlock.internal.ReadWriteLockNames#READER_SLOTS} <em>reader slots</em>.
+ * All readers of an instance hold one slot together, and a writer holds every slot. A
+ * reader and a writer therefore exclude each other as two holders of an ordinary lock do.
+ * Everything else in this package only decides whose turn it is:
  * <ol>
  * <li>A {@code WriteLockAcquirer} takes the gate, then all slots in parallel, and the
  * lock itself last. The writers of one instance line up in an ordinary {@code LockQueue},

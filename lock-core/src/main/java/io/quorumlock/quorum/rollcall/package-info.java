@@ -58,9 +58,9 @@
  * <p>
  * {@link io.quorumlock.node.MembershipRules} has the node's decisions, and
  * {@link RollCallRules} those of an instance. {@link MembershipState} has an instance's
- * state for one node, {@link NodeRollCall} the timing, and {@link RollCall} is what the
- * rest of the engine sees. Only the engine thread uses these classes, unless a method
- * says otherwise.
+ * state for one node, {@link NodeRollCall} the timing, {@link RollCallLog} the messages,
+ * and {@link RollCall} is what the rest of the engine sees. Only the engine thread uses
+ * these classes, unless a method says otherwise.
  * <p>
  * This package is internal and may change in any version.
  */

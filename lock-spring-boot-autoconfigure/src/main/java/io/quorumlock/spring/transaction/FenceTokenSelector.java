@@ -15,11 +15,12 @@ import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.spring.method.call.ForwardingLease;
 
 /**
- * Tells with which tokens the transactions under a lease enter a fence:
+ * Selects the fencing tokens that a transaction under a lease writes into the fence
+ * table:
  * <ul>
- * <li>A plain holder or a leader enters with its token, for each key.
- * <li>A reader enters with the token of its reader slot.
- * <li>A writer enters with its own token and with those of all slots.
+ * <li>A plain holder or a leader writes its token, for each key.
+ * <li>A reader writes the token of its reader slot.
+ * <li>A writer writes its own token and those of all slots.
  * </ul>
  * The leases of another {@code LockManager} have no reader slots. Its writers are fenced
  * like plain holders, and its readers are not fenced.

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads columns on the caller's connection, but in a session of its own, so that the
- * caller's session notices nothing.
+ * Reads the columns of JPA entities for the refresh. It uses the caller's connection, but
+ * a Hibernate session of its own, so that the caller's session notices nothing.
  * <p>
  * An entity that only maps the result of a native query may have no table, or columns
  * that its table lacks. The only way to find out is to try, and on PostgreSQL a failed

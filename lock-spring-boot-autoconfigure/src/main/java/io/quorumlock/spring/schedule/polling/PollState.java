@@ -25,7 +25,7 @@ import io.quorumlock.spring.schedule.stored.RunHistory;
  * TICK_REACHED_LOCK, TICK_FAILED    answer
  * CALL_DECIDED                      answer        no      plan, reset the retry delay
  * CALL_REFUSED, RUN_CUT_SHORT,      answer        yes     poll after the retry delay,
- *   ROLE_GRANTED                                            and double that delay
+ *   ROLE_GRANTED                                            and double it, up to 1 s
  * CALL_YIELDED                      answer                plan later
  * RUN_ENDED, ROUND_CHANGED,                               plan
  *   OPERATOR_CALL_ENDED

@@ -14,9 +14,9 @@ import io.quorumlock.records.node.RecordStoreException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the members of a cluster have answered to probes, and what follows from that. A
- * probe is a linearizable read, which a member can only answer together with a majority.
- * Times are in nanoseconds.
+ * What the members of an etcd cluster have answered to probes, and what follows from
+ * that. A probe is a linearizable read, which a member can only answer together with a
+ * majority. Times are in nanoseconds.
  */
 final class EtcdMemberProbes {
 

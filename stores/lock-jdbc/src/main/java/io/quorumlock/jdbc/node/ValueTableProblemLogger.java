@@ -8,9 +8,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Logs why a node cannot use the table of logged values, whenever the reason changes. The
- * entry is a warning if the node could use the table before. Only the node's worker uses
- * this class.
+ * Logs why a node cannot use {@code lock_text}, the table in which saved values survive a
+ * crash, whenever the reason changes. The entry is a warning if the node could use the
+ * table before. Only the node's worker uses this class.
  */
 final class ValueTableProblemLogger {
 

@@ -9,8 +9,8 @@ import java.util.List;
 import io.quorumlock.jdbc.store.Fence.State;
 
 /**
- * A transaction that enters one table of the {@link Fence}. It runs statements that call
- * the table {@code lock_fence}.
+ * The fence check of one transaction in one table of the {@link Fence}. It runs
+ * statements that call the table {@code lock_fence}.
  *
  * @param table the real name of the table
  * @param connection the connection of the transaction
