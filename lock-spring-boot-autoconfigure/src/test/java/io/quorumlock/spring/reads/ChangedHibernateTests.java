@@ -9,11 +9,14 @@ import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.boot.RenamingExtension;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
+import jakarta.persistence.AttributeConverter;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -110,6 +113,25 @@ class ChangedHibernateTests {
 			.contains("only the persistence contexts of Hibernate");
 	}
 
+	@Test
+	void errorOfTheApplicationReachesTheCallerAndEndsNoLaterRefresh() {
+		assertThat(warningsOf(() -> {
+			assertThatThrownBy(() -> sellAfter("update stock set sold = -1")).isInstanceOf(NoClassDefFoundError.class);
+			assertThat(sold()).isEqualTo(-1);
+			this.other.update("update stock set sold = 0");
+			sellAfter("update stock set sold = 10");
+			assertThat(sold()).isEqualTo(11);
+		})).isEmpty();
+	}
+
+	private void sellAfter(String otherUpdate) {
+		this.transactions.executeWithoutResult((status) -> {
+			stock();
+			this.other.update(otherUpdate);
+			this.service.locked(() -> stock().sold++);
+		});
+	}
+
 	private void refreshFails() {
 		stock();
 		this.other.update("update stock set sold = 10 where id = 1");
@@ -120,11 +142,7 @@ class ChangedHibernateTests {
 
 	private void assertRunsWithoutRefresh() {
 		int read = sold();
-		this.transactions.executeWithoutResult((status) -> {
-			stock();
-			this.other.update("update stock set sold = sold + 10");
-			this.service.locked(() -> stock().sold++);
-		});
+		sellAfter("update stock set sold = sold + 10");
 		assertThat(sold()).isEqualTo(read + 1);
 	}
 
@@ -177,7 +195,25 @@ class ChangedHibernateTests {
 		@Id
 		int id;
 
+		@Convert(converter = FailingConverter.class)
 		int sold;
+
+	}
+
+	static class FailingConverter implements AttributeConverter<Integer, Integer> {
+
+		@Override
+		public Integer convertToDatabaseColumn(Integer attribute) {
+			return attribute;
+		}
+
+		@Override
+		public Integer convertToEntityAttribute(Integer column) {
+			if (column != null && column < 0) {
+				throw new NoClassDefFoundError("com/example/Returns");
+			}
+			return column;
+		}
 
 	}
 

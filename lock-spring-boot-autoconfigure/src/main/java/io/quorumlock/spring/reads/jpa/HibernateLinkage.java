@@ -1,6 +1,7 @@
 package io.quorumlock.spring.reads.jpa;
 
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 
@@ -20,13 +21,37 @@ final class HibernateLinkage {
 		return broken.get();
 	}
 
-	/** Ends the refresh, and warns of the first failure. */
-	static void recordFailure(Throwable failure) {
+	/**
+	 * Ends the refresh, and warns of the first failure.
+	 * @throws T the same failure, if it has nothing to do with a change of Hibernate
+	 */
+	static <T extends Throwable> void recordFailure(T failure) throws T {
+		if (!isFromThisPackage(failure)) {
+			throw failure;
+		}
 		if (broken.compareAndSet(false, true)) {
 			IncompatibleLibraryWarning
 				.warn("Entities that Hibernate has read before a lock are no longer refreshed, so a locked method that "
 						+ "uses them may lose updates", failure.toString(), failure);
 		}
+	}
+
+	/**
+	 * Returns whether this package has failed to use Hibernate, or Hibernate has failed
+	 * to call it. A refresh also runs code of the application, such as a converter, whose
+	 * errors belong to the caller.
+	 */
+	private static boolean isFromThisPackage(Throwable failure) {
+		String own = HibernateLinkage.class.getPackageName() + ".";
+		if (failure instanceof AbstractMethodError && String.valueOf(failure.getMessage()).contains(own)) {
+			return true;
+		}
+		// The frames of the JDK only load and link classes
+		return Stream.of(failure.getStackTrace())
+			.map(StackTraceElement::getClassName)
+			.filter((type) -> !type.startsWith("java.") && !type.startsWith("jdk."))
+			.limit(1)
+			.anyMatch((type) -> type.startsWith(own));
 	}
 
 }
