@@ -16,6 +16,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ContextRefreshedEvent;
@@ -25,7 +26,8 @@ import org.springframework.context.event.EventListener;
  * Runs the checks of the application at startup, each at the earliest moment at which it
  * can know its answer. The methods are in the order in which Spring calls them.
  */
-final class StartupChecks implements SmartInitializingSingleton, SmartLifecycle {
+final class StartupChecks
+		implements SmartInitializingSingleton, SmartLifecycle, ApplicationListener<ContextRefreshedEvent> {
 
 	/** The name of this bean, which each context with the library's advice has. */
 	static final String NAME = "lockStartupChecks";
@@ -72,9 +74,9 @@ final class StartupChecks implements SmartInitializingSingleton, SmartLifecycle 
 		this.running = true;
 	}
 
-	// A SmartApplicationListener would be created by the first event of any type
-	@EventListener
-	void onRefreshed(ContextRefreshedEvent event) {
+	// An @EventListener would miss a child that is refreshed while its parent starts
+	@Override
+	public void onApplicationEvent(ContextRefreshedEvent event) {
 		// All ancestors of a context receive its event, and the nearest handles it
 		ApplicationContext source = event.getApplicationContext();
 		if (source.containsBean(NAME) && source.getBean(NAME) == this) {

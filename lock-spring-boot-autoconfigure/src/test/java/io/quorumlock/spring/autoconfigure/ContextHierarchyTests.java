@@ -86,6 +86,12 @@ class ContextHierarchyTests {
 	}
 
 	@Test
+	void childThatIsRefreshedWhileItsParentStartsIsReported() {
+		application(null, Automatic.class, PlugIn.class).close();
+		assertThat(this.warnings.messages()).singleElement().asString().contains("Payments.pay() runs WITHOUT");
+	}
+
+	@Test
 	void parentWithoutAutoConfigurationIsReported() {
 		try (var root = new AnnotationConfigApplicationContext(Payments.class)) {
 			application(root, Imported.class).close();
@@ -214,6 +220,14 @@ class ContextHierarchyTests {
 		@Bean
 		JdbcTransactionManager ledger() {
 			return new JdbcTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
+		}
+
+	}
+
+	static class PlugIn {
+
+		PlugIn(ConfigurableApplicationContext context) {
+			plain(context, Payments.class).close();
 		}
 
 	}
