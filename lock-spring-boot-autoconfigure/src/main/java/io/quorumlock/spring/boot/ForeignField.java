@@ -234,8 +234,9 @@ public enum ForeignField {
 	 */
 	private @Nullable String loss() {
 		return switch (this) {
-			case SCHEDULER_DECORATOR, SCHEDULER_DELEGATE -> "Jobs may run without the TaskDecorator of their scheduler";
-			case CRON_ZONE -> "The scheduled times of jobs with a CronTrigger cannot be worked out in advance";
+			case SCHEDULER_DECORATOR, SCHEDULER_DELEGATE ->
+				"The items of jobs may run without the TaskDecorator of their scheduler";
+			case CRON_ZONE -> "Jobs keep the cron expression and the zone that their annotation had at startup";
 			case KAFKA_LISTENER_CONSUMER ->
 				"An asynchronous @LeaderOnly listener may lose failed records in a hand-over";
 			case RABBIT_FORCE_STOP -> "A @LeaderOnly listener ignores forceStop, and finishes its prefetched messages";

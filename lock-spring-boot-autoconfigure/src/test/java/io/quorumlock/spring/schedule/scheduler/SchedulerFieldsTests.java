@@ -2,6 +2,7 @@ package io.quorumlock.spring.schedule.scheduler;
 
 import java.time.ZoneOffset;
 
+import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.fake.Warnings;
 import org.junit.jupiter.api.Test;
 import org.mockito.MockedStatic;
@@ -27,7 +28,7 @@ class SchedulerFieldsTests {
 
 	@Test
 	void presentFieldsAndUnknownSchedulersCauseNoWarning() {
-		try (Warnings warnings = new Warnings(SchedulerFields.class)) {
+		try (Warnings warnings = new Warnings("io.quorumlock")) {
 			assertThat(SchedulerFields.zoneOf(this.trigger, ZoneOffset.UTC)).isEqualTo(ZoneOffset.UTC);
 			assertThat(SchedulerFields.decoratorOf(this.scheduler)).isNotNull();
 			assertThat(SchedulerFields.delegateOf(this.wrapper)).isSameAs(this.scheduler);
@@ -39,7 +40,7 @@ class SchedulerFieldsTests {
 
 	@Test
 	void eachMissingFieldHasOneWarning() {
-		try (Warnings warnings = new Warnings(SchedulerFields.class)) {
+		try (Warnings warnings = new Warnings("io.quorumlock")) {
 			MockedStatic<ReflectionUtils> withoutFields = mockStatic(ReflectionUtils.class);
 			try (withoutFields) {
 				for (int i = 0; i < 2; i++) {
@@ -49,9 +50,9 @@ class SchedulerFieldsTests {
 				}
 			}
 			assertThat(warnings.messages()).satisfiesExactly(
-					(zone) -> assertThat(zone).contains("'zoneId'", "name the zone in @Scheduled"),
-					(decorator) -> assertThat(decorator).contains("'taskDecorator'", "only TaskDecorator bean"),
-					(delegate) -> assertThat(delegate).contains("'delegate'", "system's clock"));
+					(zone) -> assertThat(zone).contains("'zoneId'", "keep the cron expression"),
+					(decorator) -> assertThat(decorator).contains("'taskDecorator'", "without the TaskDecorator"),
+					(delegate) -> assertThat(delegate).contains("'delegate'", IncompatibleLibraryWarning.REMEDY));
 		}
 	}
 
