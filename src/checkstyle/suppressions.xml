@@ -8,7 +8,7 @@
 	<!-- Javadoc is asked of the packages with offered types; elsewhere a comment says why, where that is not obvious -->
 	<suppress checks="MissingJavadocMethod|MissingJavadocType"
 			files="quorumlock.(node|time|testkit|validation|quorum.(acquire|lease|link|queue|session)|election.(campaign|term)|jdbc.store|records|redis.connection|shedlock|spring.(?!fencing|integration|observation)\w+)[\\/]" />
-	<suppress checks="MissingJavadocMethod|MissingJavadocType" files="quorumlock.(status.LockClaim|internal.StackSpaceCheck).java" />
+	<suppress checks="MissingJavadocMethod|MissingJavadocType" files="quorumlock.(status.HolderOrWaiter|internal.StackSpaceCheck).java" />
 	<!-- What the processes of a test print is how they talk to it -->
 	<suppress files="[\\/]src[\\/]test[\\/]" id="console" />
 	<!-- The test kit reports past the logging, which the applications in tests reconfigure -->

@@ -2,7 +2,7 @@ package io.quorumlock.node;
 
 import java.util.List;
 
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 
 /**
  * A name that has an owner, as a node lists it.
@@ -11,6 +11,6 @@ import io.quorumlock.status.LockClaim;
  * @param remainingMillis how long the owner's session lasts without a renewal
  * @param queue the leases that wait for the name, in the order in which they get it
  */
-public record HeldName(String name, String holder, long token, long remainingMillis, List<LockClaim> queue) {
+public record HeldName(String name, String holder, long token, long remainingMillis, List<HolderOrWaiter> queue) {
 
 }

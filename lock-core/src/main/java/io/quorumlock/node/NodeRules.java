@@ -9,7 +9,7 @@ import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.NameRecord.Grant;
 import io.quorumlock.node.NameRecord.Waiter;
 import io.quorumlock.node.NodeDecision.Message;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.DefaultTimes;
 import org.jspecify.annotations.Nullable;
 
@@ -328,12 +328,12 @@ public class NodeRules {
 		return NodeDecision.of(new Answer.Held(List.copyOf(held), page.next()));
 	}
 
-	private List<LockClaim> waiting(NameRecord record, NodeState node) {
-		List<LockClaim> waiting = new ArrayList<>();
+	private List<HolderOrWaiter> waiting(NameRecord record, NodeState node) {
+		List<HolderOrWaiter> waiting = new ArrayList<>();
 		for (Waiter waiter : record.queue()) {
 			SessionRecord session = living(waiter.session(), node);
 			if (session != null) {
-				waiting.add(new LockClaim(session.holder(), waiter.token()));
+				waiting.add(new HolderOrWaiter(session.holder(), waiter.token()));
 			}
 		}
 		return List.copyOf(waiting);

@@ -23,17 +23,17 @@ import io.quorumlock.LockName;
  * earliest first. The holder and the token are then those of the first of them
  */
 public record HeldLock(LockName lock, String holder, FencingToken token, Duration remaining, int nodes,
-		List<LockClaim> waiting, List<LockClaim> readers) {
+		List<HolderOrWaiter> waiting, List<HolderOrWaiter> readers) {
 
 	/** Creates the entry of a lock that has a single holder. */
 	public HeldLock(LockName lock, String holder, FencingToken token, Duration remaining, int nodes,
-			List<LockClaim> waiting) {
+			List<HolderOrWaiter> waiting) {
 		this(lock, holder, token, remaining, nodes, waiting, List.of());
 	}
 
 	/** Returns the readers, or else the single holder. */
-	public List<LockClaim> holders() {
-		return this.readers.isEmpty() ? List.of(new LockClaim(this.holder, this.token.value())) : this.readers;
+	public List<HolderOrWaiter> holders() {
+		return this.readers.isEmpty() ? List.of(new HolderOrWaiter(this.holder, this.token.value())) : this.readers;
 	}
 
 	/**
@@ -42,7 +42,7 @@ public record HeldLock(LockName lock, String holder, FencingToken token, Duratio
 	 * back, because the token then continues from the previous token.
 	 */
 	public Instant askedAt() {
-		return new LockClaim(this.holder, this.token.value()).askedAt();
+		return new HolderOrWaiter(this.holder, this.token.value()).askedAt();
 	}
 
 }

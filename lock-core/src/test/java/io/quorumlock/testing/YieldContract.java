@@ -8,7 +8,7 @@ import java.util.stream.IntStream;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.HeldName;
 import io.quorumlock.node.Operation;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -96,7 +96,7 @@ public abstract class YieldContract extends RestartGuardContract {
 			assertThat(held.holder()).isEqualTo("host-of-ann");
 			assertThat(held.token()).isEqualTo(5);
 			assertThat(held.remainingMillis()).isBetween(1L, LONG);
-			assertThat(held.queue()).containsExactly(new LockClaim("host-of-bob", 9));
+			assertThat(held.queue()).containsExactly(new HolderOrWaiter("host-of-bob", 9));
 		}, (held) -> assertThat(held.name()).isEqualTo("/all"));
 		one(new Operation.Close(ANN));
 		assertThat(list("shop/")).isEmpty();

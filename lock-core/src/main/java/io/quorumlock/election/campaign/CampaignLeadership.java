@@ -27,7 +27,7 @@ final class CampaignLeadership implements Leadership {
 
 	final Campaign campaign;
 
-	private final CommandHandler commands;
+	private final LeadershipCommandHandler commands;
 
 	private final RoleMessageHandler messages;
 
@@ -35,8 +35,8 @@ final class CampaignLeadership implements Leadership {
 
 	CampaignLeadership(Campaign campaign) {
 		this.campaign = campaign;
-		this.commands = new CommandHandler(campaign.context, campaign.channel, campaign.leaders, campaign.candidates,
-				() -> campaign.term);
+		this.commands = new LeadershipCommandHandler(campaign.context, campaign.channel, campaign.leaders,
+				campaign.candidates, () -> campaign.term);
 		this.messages = new RoleMessageHandler(campaign, this.commands);
 	}
 

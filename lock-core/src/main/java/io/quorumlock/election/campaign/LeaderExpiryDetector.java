@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -37,7 +37,7 @@ final class LeaderExpiryDetector {
 	private boolean isNew = true;
 
 	/** The leader whose lease is tracked, if any. */
-	private @Nullable LockClaim holder;
+	private @Nullable HolderOrWaiter holder;
 
 	/** When that lease ends unless it is renewed, by the ticker. */
 	private long endsAt;
@@ -82,7 +82,7 @@ final class LeaderExpiryDetector {
 	}
 
 	/** Notes who holds the role, and for how long unless the lease is renewed. */
-	void saw(LockClaim named, Duration remaining, boolean waits) {
+	void saw(HolderOrWaiter named, Duration remaining, boolean waits) {
 		long left = remaining.toNanos();
 		long end = now() + left;
 		if (!named.equals(this.holder)) {
@@ -102,7 +102,7 @@ final class LeaderExpiryDetector {
 		}
 	}
 
-	private void track(LockClaim named) {
+	private void track(HolderOrWaiter named) {
 		boolean isOwn = !this.isNew && named.instanceId().equals(this.context.self());
 		this.holder = isOwn ? null : named;
 		this.mayBePredecessor = this.isNew;
@@ -129,7 +129,7 @@ final class LeaderExpiryDetector {
 	 */
 	@Nullable String takeOver() {
 		sawFree();
-		LockClaim former = this.holder;
+		HolderOrWaiter former = this.holder;
 		boolean isExpiry = this.hasExpired;
 		this.holder = null;
 		this.hasExpired = false;
@@ -137,7 +137,7 @@ final class LeaderExpiryDetector {
 	}
 
 	/** Claims no death, because a living leader may have a shorter lease time. */
-	private void logWait(LockClaim named, Duration remaining) {
+	private void logWait(HolderOrWaiter named, Duration remaining) {
 		logger.atInfo()
 			.addKeyValue("role", this.context.role())
 			.addKeyValue("instance", this.context.self())

@@ -10,7 +10,7 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +98,7 @@ final class LeaderTracker {
 		return this.context.nanos() - this.leftAt < longest.toNanos();
 	}
 
-	void saw(@Nullable LockClaim holder) {
+	void saw(@Nullable HolderOrWaiter holder) {
 		// If the store names this instance, that may be left over from a failed attempt
 		if (holder != null && !holder.instanceId().equals(this.context.self())) {
 			saw(holder.instanceId(), holder.token());

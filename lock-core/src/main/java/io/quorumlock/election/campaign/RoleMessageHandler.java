@@ -8,12 +8,12 @@ final class RoleMessageHandler {
 
 	private final Campaign campaign;
 
-	private final CommandHandler commands;
+	private final LeadershipCommandHandler commands;
 
 	/** The last term that another instance has claimed to lead. */
 	private long claimed;
 
-	RoleMessageHandler(Campaign campaign, CommandHandler commands) {
+	RoleMessageHandler(Campaign campaign, LeadershipCommandHandler commands) {
 		this.campaign = campaign;
 		this.commands = commands;
 	}

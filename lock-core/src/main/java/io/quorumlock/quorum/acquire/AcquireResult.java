@@ -7,7 +7,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.NodeVote;
 import io.quorumlock.QuorumUnavailableException;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /** The outcome of an acquisition. */
@@ -28,10 +28,10 @@ public sealed interface AcquireResult {
 	 * @param explanation a sentence that says what keeps the caller from a read-write
 	 * lock, or {@code null} for any other lock
 	 */
-	record Contended(Duration elapsed, Duration remaining, @Nullable LockClaim holder,
+	record Contended(Duration elapsed, Duration remaining, @Nullable HolderOrWaiter holder,
 			@Nullable String explanation) implements AcquireResult {
 
-		public Contended(Duration elapsed, Duration remaining, @Nullable LockClaim holder) {
+		public Contended(Duration elapsed, Duration remaining, @Nullable HolderOrWaiter holder) {
 			this(elapsed, remaining, holder, null);
 		}
 

@@ -11,7 +11,7 @@ import io.quorumlock.NodeVote;
 import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 
@@ -83,7 +83,7 @@ public final class FreeLockFinder {
 	 * @param holders returns the holder that a quorum names for the lock at an index, or
 	 * {@code null}
 	 */
-	public record Survey(List<FreeLock> free, IntFunction<@Nullable LockClaim> holders) {
+	public record Survey(List<FreeLock> free, IntFunction<@Nullable HolderOrWaiter> holders) {
 
 		/** Returns whether the lock at an index is free on a quorum of nodes. */
 		public boolean isFree(int index) {

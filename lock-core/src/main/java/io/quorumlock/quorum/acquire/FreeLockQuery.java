@@ -15,7 +15,7 @@ import io.quorumlock.quorum.link.NodeResultCollector;
 import io.quorumlock.quorum.link.QuorumWait;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,7 +107,7 @@ final class FreeLockQuery {
 	 * Returns the holder that a quorum of nodes names for the first key of a lock, or
 	 * {@code null}.
 	 */
-	@Nullable LockClaim holder(int index) {
+	@Nullable HolderOrWaiter holder(int index) {
 		List<@Nullable Answer> answers = new ArrayList<>();
 		for (@Nullable
 		Answer[] ofNode : this.candidates.get(index).answers) {

@@ -2,7 +2,7 @@ package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
 
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param answered how many nodes have answered
  * @param quorum whether a quorum of nodes has answered
  */
-public record OwnerReport(@Nullable LockClaim holder, Duration remaining, int answered, boolean quorum) {
+public record OwnerReport(@Nullable HolderOrWaiter holder, Duration remaining, int answered, boolean quorum) {
 
 }

@@ -1,6 +1,6 @@
 package io.quorumlock.quorum.acquire;
 
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /** Receives the intermediate results of an acquisition, on the engine thread. */
@@ -14,7 +14,7 @@ public interface VotingRoundListener {
 	 * Called when the nodes have answered that another caller holds the lock.
 	 * @param holder the holder that a quorum names, or {@code null}
 	 */
-	default void foundTaken(@Nullable LockClaim holder) {
+	default void foundTaken(@Nullable HolderOrWaiter holder) {
 	}
 
 	/**

@@ -17,7 +17,7 @@ import io.quorumlock.quorum.acquire.QuorumRequest.Waiting;
 import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
@@ -81,7 +81,7 @@ final class PermitQueue {
 	private @Nullable AcquireResult failure;
 
 	/** The holder of a permit that was seen last, which a refused caller is told. */
-	private @Nullable LockClaim lastHolder;
+	private @Nullable HolderOrWaiter lastHolder;
 
 	/** The number of pauses since the store last answered. */
 	private int pauses;
@@ -391,13 +391,13 @@ final class PermitQueue {
 		private void handTo(QueuedCaller caller, QuorumLease lease, long token) {
 			CallerLease begun = new CallerLease(lease, token, caller.request(), this, caller.holder());
 			this.holder = begun;
-			foundTaken(new LockClaim(PermitQueue.this.locks.instanceId(), token));
+			foundTaken(new HolderOrWaiter(PermitQueue.this.locks.instanceId(), token));
 			lease.begin(begun);
 			caller.tell(new AcquireResult.Acquired(begun));
 		}
 
 		@Override
-		public void foundTaken(@Nullable LockClaim named) {
+		public void foundTaken(@Nullable HolderOrWaiter named) {
 			if (named != null) {
 				PermitQueue.this.lastHolder = named;
 			}

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -75,7 +75,7 @@ final class PermitQueues {
 			return;
 		}
 		this.owners.accept(lock.permit(key.permits() + 1), (report) -> {
-			LockClaim holder = report.holder();
+			HolderOrWaiter holder = report.holder();
 			if (holder == null) {
 				this.locks.thread().schedule(POLL_NANOS, () -> this.checkedNames.remove(lock.name()));
 				return;

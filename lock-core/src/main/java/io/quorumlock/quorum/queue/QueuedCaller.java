@@ -13,7 +13,7 @@ import io.quorumlock.event.LeaseEvent.Reason;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.lease.CallerLease;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -177,7 +177,7 @@ public final class QueuedCaller {
 	}
 
 	/** Refuses the caller because the lock is taken. The holder may be unknown. */
-	void refuse(Duration remaining, @Nullable LockClaim holder) {
+	void refuse(Duration remaining, @Nullable HolderOrWaiter holder) {
 		refuse(new AcquireResult.Contended(waited(), remaining, holder));
 	}
 

@@ -2,7 +2,7 @@ package io.quorumlock.quorum.queue;
 
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.VotingRoundListener;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ final class StoreOutage implements VotingRoundListener {
 
 	private boolean wasTaken;
 
-	private @Nullable LockClaim holder;
+	private @Nullable HolderOrWaiter holder;
 
 	/** When the lock was last known to have a holder, on the monotonic clock. */
 	private long takenAt;
@@ -34,7 +34,7 @@ final class StoreOutage implements VotingRoundListener {
 	}
 
 	@Override
-	public synchronized void foundTaken(@Nullable LockClaim holder) {
+	public synchronized void foundTaken(@Nullable HolderOrWaiter holder) {
 		this.holder = holder;
 		this.refusal = null;
 		this.wasTaken = true;
@@ -48,7 +48,7 @@ final class StoreOutage implements VotingRoundListener {
 	}
 
 	/** Returns the holder that the nodes named last, or {@code null} if it is unknown. */
-	synchronized @Nullable LockClaim holder() {
+	synchronized @Nullable HolderOrWaiter holder() {
 		return this.holder;
 	}
 

@@ -20,7 +20,7 @@ import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.status.HeldLock;
 import io.quorumlock.status.HeldLocks;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.NodeOwnerReport;
 import org.jspecify.annotations.Nullable;
 
@@ -62,16 +62,16 @@ public final class ReadWriteLockView {
 				waiting(parts), isShared ? readers.stream().map(ReadWriteLockView::claim).toList() : List.of());
 	}
 
-	private static LockClaim claim(HeldLock held) {
-		return new LockClaim(held.holder(), held.token().value());
+	private static HolderOrWaiter claim(HeldLock held) {
+		return new HolderOrWaiter(held.holder(), held.token().value());
 	}
 
 	/** Returns each instance that waits at any part once, with its earliest request. */
-	private static List<LockClaim> waiting(List<HeldLock> parts) {
-		Map<String, LockClaim> earliest = new LinkedHashMap<>();
+	private static List<HolderOrWaiter> waiting(List<HeldLock> parts) {
+		Map<String, HolderOrWaiter> earliest = new LinkedHashMap<>();
 		parts.stream()
 			.flatMap((part) -> part.waiting().stream())
-			.sorted(Comparator.comparingLong(LockClaim::token))
+			.sorted(Comparator.comparingLong(HolderOrWaiter::token))
 			.forEach((claim) -> earliest.putIfAbsent(claim.instanceId(), claim));
 		return List.copyOf(earliest.values());
 	}
@@ -113,7 +113,7 @@ public final class ReadWriteLockView {
 		NodeOwnerReport gate = (parts.get(1).holder() != null) ? parts.get(1) : null;
 		List<NodeOwnerReport> readers = readers(gate,
 				parts.stream().skip(2).filter((slot) -> slot.holder() != null).toList(),
-				(held) -> new LockClaim(Objects.requireNonNull(held.holder()),
+				(held) -> new HolderOrWaiter(Objects.requireNonNull(held.holder()),
 						Objects.requireNonNull(held.token()).value()));
 		return readers.isEmpty() ? Stream.of((gate != null) ? gate : itself)
 				: readers.stream()
@@ -128,12 +128,12 @@ public final class ReadWriteLockView {
 	 * readers.
 	 * @param slots the slots that are taken, in the order of their numbers
 	 */
-	private static <T> List<T> readers(@Nullable T gate, List<T> slots, Function<T, LockClaim> holder) {
-		LockClaim writer = (gate != null) ? holder.apply(gate) : null;
+	private static <T> List<T> readers(@Nullable T gate, List<T> slots, Function<T, HolderOrWaiter> holder) {
+		HolderOrWaiter writer = (gate != null) ? holder.apply(gate) : null;
 		List<T> readers = new ArrayList<>();
 		long firstOfWriter = 0;
 		for (T slot : slots) {
-			LockClaim claim = holder.apply(slot);
+			HolderOrWaiter claim = holder.apply(slot);
 			if (writer == null || !claim.instanceId().equals(writer.instanceId())
 					|| claim.token() < Math.max(writer.token(), firstOfWriter)) {
 				readers.add(slot);

@@ -9,7 +9,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.FreeLockFinder;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 
 /**
  * A poll, which has what the nodes say in one round trip about the gate and the lock
@@ -60,7 +60,7 @@ record ReadWritePoll(long sentAt, FreeLockFinder.Survey survey) {
 	 * Returns the token that identifies the writer at the gate, or 0 if none is known.
 	 */
 	long gateToken() {
-		LockClaim writer = this.survey.holders().apply(GATE);
+		HolderOrWaiter writer = this.survey.holders().apply(GATE);
 		return (writer != null) ? writer.token() : 0;
 	}
 
@@ -85,7 +85,7 @@ record ReadWritePoll(long sentAt, FreeLockFinder.Survey survey) {
 			return NO_SLOT;
 		}
 		// The writer at the gate does not hold the lock yet
-		LockClaim writer = this.survey.holders().apply(GATE);
+		HolderOrWaiter writer = this.survey.holders().apply(GATE);
 		return new AcquireResult.Contended(Duration.ZERO, Duration.ZERO, null,
 				"A writer " + ((writer != null) ? "on instance '" + writer.instanceId() + "' " : "")
 						+ "waits for earlier readers, and new readers wait behind it");

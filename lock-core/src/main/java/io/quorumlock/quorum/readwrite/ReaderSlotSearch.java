@@ -8,7 +8,7 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.QuorumLease;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -178,7 +178,7 @@ final class ReaderSlotSearch implements VotingRoundListener {
 	}
 
 	@Override
-	public void foundTaken(@Nullable LockClaim holder) {
+	public void foundTaken(@Nullable HolderOrWaiter holder) {
 		this.taken = true;
 		this.passedOver = this.locks.rules().changesSlot(this.writers);
 		this.group.advanceSoon();

@@ -13,7 +13,7 @@ import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.ParentLock;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
@@ -140,7 +140,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 	}
 
 	@Override
-	public void foundTaken(@Nullable LockClaim holder) {
+	public void foundTaken(@Nullable HolderOrWaiter holder) {
 		this.votingRounds.foundTaken(holder);
 		this.locks.writerThrottle().leave(this);
 	}

@@ -10,7 +10,7 @@ import io.quorumlock.quorum.engine.Call;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,7 +34,7 @@ class ManyKeysTests {
 		for (String key : List.of("a", "b")) {
 			assertThat(new Call(this.cluster.client(), accounts(key)).after(this.cluster, ROUND_TRIP))
 				.isInstanceOfSatisfying(AcquireResult.Contended.class, (contended) -> assertThat(contended.holder())
-					.isEqualTo(new LockClaim("client-1", both.lease().fencingToken().value())));
+					.isEqualTo(new HolderOrWaiter("client-1", both.lease().fencingToken().value())));
 		}
 	}
 

@@ -15,7 +15,7 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,7 +47,7 @@ class OwnerQueryTests {
 		this.cluster.pass(ROUND_TRIP);
 		this.cluster.host(2).stop();
 		OwnerReport report = queryOwner(this.cluster.client());
-		assertThat(report.holder()).isEqualTo(new LockClaim("client-1", first.lease().fencingToken().value()));
+		assertThat(report.holder()).isEqualTo(new HolderOrWaiter("client-1", first.lease().fencingToken().value()));
 		assertThat(report.remaining()).isBetween(Duration.ofSeconds(29), Duration.ofSeconds(30));
 		assertThat(report.answered()).isEqualTo(2);
 		assertThat(report.quorum()).isTrue();

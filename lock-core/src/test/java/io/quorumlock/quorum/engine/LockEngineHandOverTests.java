@@ -9,7 +9,7 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -63,7 +63,8 @@ class LockEngineHandOverTests {
 		assertThat(engine(this.bob).backers(second.lease())).isEqualTo(3);
 		assertThat(new Call(this.cat).after(this.cluster, ROUND_TRIP)).isInstanceOfSatisfying(
 				AcquireResult.Contended.class,
-				(contended) -> assertThat(contended.holder()).extracting(LockClaim::instanceId).isEqualTo("client-2"));
+				(contended) -> assertThat(contended.holder()).extracting(HolderOrWaiter::instanceId)
+					.isEqualTo("client-2"));
 	}
 
 	@Test

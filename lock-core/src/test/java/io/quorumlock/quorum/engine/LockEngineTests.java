@@ -17,7 +17,7 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.World;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,7 +54,8 @@ class LockEngineTests {
 		Call second = new Call(cluster.client());
 		cluster.pass(ROUND_TRIP);
 		assertThat(second.result()).isInstanceOfSatisfying(AcquireResult.Contended.class, (contended) -> {
-			assertThat(contended.holder()).isEqualTo(new LockClaim("client-1", first.lease().fencingToken().value()));
+			assertThat(contended.holder())
+				.isEqualTo(new HolderOrWaiter("client-1", first.lease().fencingToken().value()));
 			assertThat(contended.remaining()).isBetween(Duration.ofSeconds(29), Duration.ofSeconds(30));
 		});
 	}

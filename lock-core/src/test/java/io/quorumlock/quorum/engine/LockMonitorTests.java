@@ -20,7 +20,7 @@ import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
 import io.quorumlock.status.NodeOwnerReport;
 import io.quorumlock.status.NodeOwnerReport.State;
@@ -287,7 +287,7 @@ class LockMonitorTests {
 			assertThat(held.holder()).isEqualTo(holderId);
 			assertThat(held.token()).isEqualTo(holder.lease().fencingToken());
 			assertThat(held.nodes()).isEqualTo(2);
-			assertThat(held.waiting()).extracting(LockClaim::instanceId).containsExactly(otherId);
+			assertThat(held.waiting()).extracting(HolderOrWaiter::instanceId).containsExactly(otherId);
 			assertThat(held.waiting().get(0).askedAt()).isAfter(held.askedAt());
 		}, (held) -> {
 			assertThat(held.lock()).isEqualTo(LockName.of("accounts", List.of("a", "b")));

@@ -11,7 +11,7 @@ import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -85,7 +85,7 @@ class LockQueueTests {
 		Call impatient = new Call(this.client, ORDER);
 		assertThat(impatient.result()).isInstanceOfSatisfying(AcquireResult.Contended.class, (contended) -> {
 			assertThat(contended.holder())
-				.isEqualTo(new LockClaim("client-1", this.holder.lease().fencingToken().value()));
+				.isEqualTo(new HolderOrWaiter("client-1", this.holder.lease().fencingToken().value()));
 			assertThat(contended.remaining()).isGreaterThan(Duration.ofSeconds(15));
 		});
 	}

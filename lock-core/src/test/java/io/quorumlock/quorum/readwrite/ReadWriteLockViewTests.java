@@ -16,7 +16,7 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.status.HeldLock;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
 import io.quorumlock.status.NodeOwnerReport;
 import io.quorumlock.status.NodeOwnerReport.State;
@@ -67,9 +67,9 @@ class ReadWriteLockViewTests {
 		this.tenants.ask(this.ann, WRITE);
 		this.tenants.ask(this.ann, READ);
 		HeldLock held = held();
-		assertThat(held.readers()).containsExactly(new LockClaim("client-1", first.fencingToken().value()),
-				new LockClaim("client-3", second.fencingToken().value()));
-		assertThat(held.waiting()).extracting(LockClaim::instanceId).containsExactly("client-1");
+		assertThat(held.readers()).containsExactly(new HolderOrWaiter("client-1", first.fencingToken().value()),
+				new HolderOrWaiter("client-3", second.fencingToken().value()));
+		assertThat(held.waiting()).extracting(HolderOrWaiter::instanceId).containsExactly("client-1");
 		assertThat(owners()).filteredOn((report) -> report.node().equals("node-0"))
 			.extracting(NodeOwnerReport::state, NodeOwnerReport::holder, NodeOwnerReport::token)
 			.containsExactly(tuple(State.SHARED, "client-1", first.fencingToken()),
@@ -88,7 +88,8 @@ class ReadWriteLockViewTests {
 		this.tenants.ask(this.ann, WRITE);
 		Call reader = this.tenants.ask(this.ann, READ);
 		this.tenants.release(first);
-		assertThat(held().readers()).containsExactly(new LockClaim("client-1", reader.lease().fencingToken().value()));
+		assertThat(held().readers())
+			.containsExactly(new HolderOrWaiter("client-1", reader.lease().fencingToken().value()));
 	}
 
 	@Test
@@ -98,9 +99,9 @@ class ReadWriteLockViewTests {
 		this.tenants.ask(this.ann, READ);
 		this.tenants.ask(this.operator, WRITE);
 		HeldLock held = held();
-		assertThat(held.holders()).containsExactly(new LockClaim("client-2", writer.fencingToken().value()));
+		assertThat(held.holders()).containsExactly(new HolderOrWaiter("client-2", writer.fencingToken().value()));
 		assertThat(held.readers()).isEmpty();
-		assertThat(held.waiting()).extracting(LockClaim::instanceId).containsExactly("client-1", "client-3");
+		assertThat(held.waiting()).extracting(HolderOrWaiter::instanceId).containsExactly("client-1", "client-3");
 		assertThat(owners()).hasSize(3)
 			.extracting(NodeOwnerReport::state, NodeOwnerReport::token)
 			.containsOnly(tuple(State.HELD, writer.fencingToken()));

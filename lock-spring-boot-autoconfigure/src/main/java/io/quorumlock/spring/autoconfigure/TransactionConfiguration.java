@@ -7,7 +7,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.boot.OptionalLibrary;
 import io.quorumlock.spring.reads.MyBatisCache;
 import io.quorumlock.spring.reads.SessionCache;
-import io.quorumlock.spring.reads.StaleReadGuard;
+import io.quorumlock.spring.reads.SessionCacheRefresher;
 import io.quorumlock.spring.reads.jpa.PersistenceContexts;
 import io.quorumlock.spring.reads.jpa.RefreshRuntimeHints;
 import io.quorumlock.spring.transaction.NonJdbcFence;
@@ -59,7 +59,7 @@ class TransactionConfiguration {
 				lockTransactionListeners.missingFence(), lockTransactionListeners.reads());
 	}
 
-	private static StaleReadGuard earlierReads(ConfigurableListableBeanFactory beans, Environment environment) {
+	private static SessionCacheRefresher earlierReads(ConfigurableListableBeanFactory beans, Environment environment) {
 		List<SessionCache> caches = new ArrayList<>();
 		if (refreshesEntities(beans, environment)) {
 			caches.add(new PersistenceContexts());
@@ -67,7 +67,7 @@ class TransactionConfiguration {
 		if (OptionalLibrary.MYBATIS.isPresent(beans.getBeanClassLoader())) {
 			caches.add(new MyBatisCache());
 		}
-		return new StaleReadGuard(caches, beans.getBeanProvider(TransactionAttributeSource.class).getIfUnique());
+		return new SessionCacheRefresher(caches, beans.getBeanProvider(TransactionAttributeSource.class).getIfUnique());
 	}
 
 	private static boolean refreshesEntities(ConfigurableListableBeanFactory beans, Environment environment) {

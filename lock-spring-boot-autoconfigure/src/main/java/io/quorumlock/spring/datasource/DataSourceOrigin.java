@@ -77,7 +77,8 @@ record DataSourceOrigin(DataSource dataSource, Kind kind) {
 					&& of(delegate(new ReflectiveObject(dataSource)).as(DataSource.class)).kind == Kind.UNPOOLED) {
 				return new DataSourceOrigin(dataSource, Kind.UNPOOLED);
 			}
-			return new DataSourceOrigin(dataSource, PoolOpeners.types().contains(type) ? Kind.POOL : Kind.UNKNOWN);
+			return new DataSourceOrigin(dataSource,
+					UnpooledConnectionOpeners.types().contains(type) ? Kind.POOL : Kind.UNKNOWN);
 		}
 		catch (RuntimeException ex) {
 			// This version of the wrapper does not show its target
@@ -123,7 +124,7 @@ record DataSourceOrigin(DataSource dataSource, Kind kind) {
 		try {
 			Optional<DataSourceOrigin> found = poolBehind(dataSource);
 			ClassLoader loader = dataSource.getClass().getClassLoader();
-			for (String name : PoolOpeners.types()) {
+			for (String name : UnpooledConnectionOpeners.types()) {
 				if (found.isEmpty() && ClassUtils.isPresent(name, loader)) {
 					Class<?> type = ClassUtils.resolveClassName(name, loader);
 					if (dataSource.isWrapperFor(type) && dataSource.unwrap(type) instanceof DataSource pool) {
@@ -154,7 +155,8 @@ record DataSourceOrigin(DataSource dataSource, Kind kind) {
 	PhysicalConnectionOpener opener() {
 		return switch (this.kind) {
 			case UNPOOLED, UNKNOWN -> this.dataSource::getConnection;
-			case POOL -> PoolOpeners.of(implementation(this.dataSource), new ReflectiveObject(this.dataSource));
+			case POOL ->
+				UnpooledConnectionOpeners.of(implementation(this.dataSource), new ReflectiveObject(this.dataSource));
 			case SINGLE -> this::besideSingleConnection;
 		};
 	}

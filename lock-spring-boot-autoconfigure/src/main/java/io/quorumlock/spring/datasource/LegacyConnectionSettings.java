@@ -93,7 +93,7 @@ record LegacyConnectionSettings(String url, @Nullable String user, List<String> 
 			DataSourceOrigin origin = DataSourceOrigin.of(dataSource);
 			boolean isComplete = origin.dataSource() == root
 					&& (origin.kind() == DataSourceOrigin.Kind.UNPOOLED || (origin.kind() == DataSourceOrigin.Kind.POOL
-							&& new ReflectiveObject(root).is(PoolOpeners.HIKARI)));
+							&& new ReflectiveObject(root).is(UnpooledConnectionOpeners.HIKARI)));
 			return new LegacyConnectionSettings(url, derived.getUsername(), settings,
 					setting(pool, String.class, "schema", "defaultSchema").orElse(null),
 					setting(pool, String.class, "catalog", "defaultCatalog").orElse(null), statements, isComplete);

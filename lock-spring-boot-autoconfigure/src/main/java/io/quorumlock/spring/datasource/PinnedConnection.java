@@ -367,7 +367,7 @@ abstract class PinnedConnection {
 
 		@Override
 		Connection physical() throws SQLException {
-			return PoolOpeners.withoutDruidFilters(this.holder.get("getConnection").as(Connection.class));
+			return UnpooledConnectionOpeners.withoutDruidFilters(this.holder.get("getConnection").as(Connection.class));
 		}
 
 		@Override

@@ -100,13 +100,13 @@ final class PoolReplacementDetector {
 	@SuppressWarnings("ReferenceEquality")
 	private static BooleanSupplier closedTest(DataSource pool) {
 		ReflectiveObject reflected = new ReflectiveObject(pool);
-		if (reflected.is(PoolOpeners.TOMCAT)) {
+		if (reflected.is(UnpooledConnectionOpeners.TOMCAT)) {
 			// Tomcat restarts a closed pool on its next use, so a restart counts as
 			// closed
 			Object running = ForeignField.TOMCAT_RUNNING.read(pool);
 			return () -> running == null || ForeignField.TOMCAT_RUNNING.read(pool) != running;
 		}
-		if (reflected.is(PoolOpeners.C3P0)) {
+		if (reflected.is(UnpooledConnectionOpeners.C3P0)) {
 			return () -> Boolean.TRUE.equals(ForeignField.C3P0_CLOSED.read(pool, Boolean.class));
 		}
 		return reflected.flag("isClosed");

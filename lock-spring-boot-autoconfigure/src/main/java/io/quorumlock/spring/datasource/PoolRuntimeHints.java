@@ -42,7 +42,9 @@ class PoolRuntimeHints implements RuntimeHintsRegistrar {
 			return;
 		}
 		hints.proxies().registerJdkProxy(Connection.class);
-		Stream.of(PARTS, OF_SPRING, DataSourceOrigin.UNPOOLED, PoolOpeners.types(), PinnedConnection.types())
+		Stream
+			.of(PARTS, OF_SPRING, DataSourceOrigin.UNPOOLED, UnpooledConnectionOpeners.types(),
+					PinnedConnection.types())
 			.flatMap(Collection::stream)
 			.filter((name) -> ClassUtils.isPresent(name, classLoader))
 			.forEach((name) -> register(hints, ClassUtils.resolveClassName(name, classLoader)));

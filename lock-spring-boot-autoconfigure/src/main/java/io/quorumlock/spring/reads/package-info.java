@@ -1,7 +1,7 @@
 /**
  * Keeps a locked method from working on data that its caller has read before the lock.
- * Begin with {@link io.quorumlock.spring.reads.StaleReadGuard}. Internal: may change in
- * any version.
+ * Begin with {@link io.quorumlock.spring.reads.SessionCacheRefresher}. Internal: may
+ * change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.reads;

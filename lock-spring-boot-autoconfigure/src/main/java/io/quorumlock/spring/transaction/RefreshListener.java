@@ -1,6 +1,6 @@
 package io.quorumlock.spring.transaction;
 
-import io.quorumlock.spring.reads.StaleReadGuard;
+import io.quorumlock.spring.reads.SessionCacheRefresher;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecution;
@@ -9,13 +9,13 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
 import org.springframework.transaction.support.DefaultTransactionStatus;
 
 /**
- * Lets {@link StaleReadGuard} refresh the caller's data once a transaction has begun. If
- * that fails, the transaction is refused.
+ * Lets {@link SessionCacheRefresher} refresh the caller's data once a transaction has
+ * begun. If that fails, the transaction is refused.
  *
  * @param manager ends a refused transaction before its method runs. Without it, the
  * commit fails instead
  */
-public record RefreshListener(StaleReadGuard reads,
+public record RefreshListener(SessionCacheRefresher reads,
 		@Nullable AbstractPlatformTransactionManager manager) implements TransactionExecutionListener {
 
 	@Override

@@ -12,7 +12,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.reads.StaleReadGuard;
+import io.quorumlock.spring.reads.SessionCacheRefresher;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -31,7 +31,7 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	private final Supplier<@Nullable NonJdbcFence> furtherFence;
 
-	private final @Nullable StaleReadGuard reads;
+	private final @Nullable SessionCacheRefresher reads;
 
 	private final ReactiveTransactionWarning reactive = new ReactiveTransactionWarning();
 
@@ -40,7 +40,7 @@ public final class SpringTransaction implements AmbientTransaction {
 	/** Creates the link to the transactions of all calling threads. */
 	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
 			Supplier<@Nullable NonJdbcFence> furtherFence, MissingFenceWarning missingFence,
-			@Nullable StaleReadGuard reads) {
+			@Nullable SessionCacheRefresher reads) {
 		this.policy = policy;
 		this.fence = fence;
 		this.furtherFence = furtherFence;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-import io.quorumlock.spring.reads.StaleReadGuard;
+import io.quorumlock.spring.reads.SessionCacheRefresher;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.ConfigurableTransactionManager;
@@ -23,7 +23,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 
 	private final MissingFenceWarning missingFence = new MissingFenceWarning();
 
-	private final @Nullable StaleReadGuard reads;
+	private final @Nullable SessionCacheRefresher reads;
 
 	private final List<TransactionExecutionListener> unbound;
 
@@ -32,7 +32,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 	 * @param reads deals with the data that was read before a lock, or {@code null} to
 	 * leave that data alone
 	 */
-	public TransactionListeners(Supplier<@Nullable TransactionFence> fence, @Nullable StaleReadGuard reads) {
+	public TransactionListeners(Supplier<@Nullable TransactionFence> fence, @Nullable SessionCacheRefresher reads) {
 		this.leases = new LeaseTransactionListener(fence);
 		this.reads = reads;
 		this.unbound = around(List.of(), null);
@@ -42,7 +42,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 		return this.missingFence;
 	}
 
-	public @Nullable StaleReadGuard reads() {
+	public @Nullable SessionCacheRefresher reads() {
 		return this.reads;
 	}
 

@@ -10,7 +10,7 @@ import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.spring.method.call.AmbientTransaction;
-import io.quorumlock.spring.reads.StaleReadGuard;
+import io.quorumlock.spring.reads.SessionCacheRefresher;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,12 +35,12 @@ public final class TransactionalActionContext implements ActionContext {
 
 	private final WithinTransaction policy;
 
-	private final @Nullable StaleReadGuard reads;
+	private final @Nullable SessionCacheRefresher reads;
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	public TransactionalActionContext(SpringTransaction transaction, WithinTransaction policy,
-			@Nullable StaleReadGuard reads) {
+			@Nullable SessionCacheRefresher reads) {
 		this.transaction = transaction;
 		this.policy = policy;
 		this.reads = reads;

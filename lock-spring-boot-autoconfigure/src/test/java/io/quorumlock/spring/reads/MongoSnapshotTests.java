@@ -47,7 +47,7 @@ class MongoSnapshotTests {
 				Service service = context.getBean(Service.class);
 				Runnable transaction = () -> transactions.executeWithoutResult((status) -> service.locked(() -> {
 				}));
-				try (Warnings warnings = new Warnings(StaleReadGuard.class)) {
+				try (Warnings warnings = new Warnings(SessionCacheRefresher.class)) {
 					service.withoutTransaction(transaction);
 					assertThat(warnings.messages()).isEmpty();
 					transaction.run();

@@ -32,7 +32,7 @@ abstract class OpenView {
 
 	final EntityManager entities = Database.FACTORY.createEntityManager();
 
-	final Warnings warnings = new Warnings(StaleReadGuard.class);
+	final Warnings warnings = new Warnings(SessionCacheRefresher.class);
 
 	private int expectedWarnings;
 

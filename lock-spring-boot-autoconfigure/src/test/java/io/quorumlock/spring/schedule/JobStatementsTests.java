@@ -17,7 +17,7 @@ import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresDatabase;
@@ -95,7 +95,7 @@ class JobStatementsTests {
 			this.context.getBean(Reports.class).setWork(work);
 			int before = this.statements.get();
 			CompletableFuture<Integer> after = new CompletableFuture<>();
-			job().job().origin().handle().call(CallReason.TICK, () -> after.complete(this.statements.get()));
+			job().job().origin().handle().call(TaskCallReason.TICK, () -> after.complete(this.statements.get()));
 			return after.join() - before;
 		}
 

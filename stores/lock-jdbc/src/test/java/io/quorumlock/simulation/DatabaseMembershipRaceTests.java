@@ -11,7 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 import io.quorumlock.jdbc.store.LeaseStore;
-import io.quorumlock.jdbc.store.StatusTables;
+import io.quorumlock.jdbc.store.NodeStatusTables;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.MembershipEntry;
 import io.quorumlock.node.MembershipRules;
@@ -128,7 +128,7 @@ class DatabaseMembershipRaceTests {
 					(tables) -> new LeaseStore(tables, new NodeRules())) {
 
 				@Override
-				StatusTables status(StatementSteps steps) {
+				NodeStatusTables status(StatementSteps steps) {
 					return new MutantSteps(this, steps, mutant);
 				}
 

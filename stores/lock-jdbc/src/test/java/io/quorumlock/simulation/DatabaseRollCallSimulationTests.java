@@ -3,7 +3,7 @@ package io.quorumlock.simulation;
 import java.util.EnumSet;
 
 import io.quorumlock.jdbc.store.LeaseStore;
-import io.quorumlock.jdbc.store.StatusTables;
+import io.quorumlock.jdbc.store.NodeStatusTables;
 import io.quorumlock.node.MembershipRules;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.StatusRules;
@@ -121,7 +121,7 @@ class DatabaseRollCallSimulationTests {
 			return new SimulatedDatabase(clock, (tables) -> new LeaseStore(tables, rules)) {
 
 				@Override
-				StatusTables status(StatementSteps steps) {
+				NodeStatusTables status(StatementSteps steps) {
 					return new MutantSteps(this, steps, OnDatabases.this.mutant);
 				}
 

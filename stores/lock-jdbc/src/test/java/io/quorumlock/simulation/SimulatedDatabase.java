@@ -16,7 +16,7 @@ import io.quorumlock.jdbc.store.LeaseStore;
 import io.quorumlock.jdbc.store.LeaseTables;
 import io.quorumlock.jdbc.store.NameChange;
 import io.quorumlock.jdbc.store.NameRow;
-import io.quorumlock.jdbc.store.StatusTables;
+import io.quorumlock.jdbc.store.NodeStatusTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Incarnation;
@@ -90,12 +90,12 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
-	public StatusTables status() {
+	public NodeStatusTables status() {
 		throw new UnsupportedOperationException("These statements run in steps");
 	}
 
 	/** Returns the statements about the node as a whole, which run in a batch's steps. */
-	StatusTables status(StatementSteps steps) {
+	NodeStatusTables status(StatementSteps steps) {
 		return new StatusSteps(this, steps);
 	}
 

@@ -9,7 +9,7 @@ import java.util.Set;
 
 import io.quorumlock.jdbc.store.LeaseTables;
 import io.quorumlock.jdbc.store.NameChange;
-import io.quorumlock.jdbc.store.StatusTables;
+import io.quorumlock.jdbc.store.NodeStatusTables;
 import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.ValueSaves;
 import io.quorumlock.node.Incarnation;
@@ -76,7 +76,7 @@ final class StatementSteps implements LeaseTables {
 	}
 
 	@Override
-	public StatusTables status() {
+	public NodeStatusTables status() {
 		return this.database.status(this);
 	}
 

@@ -5,8 +5,8 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 import io.quorumlock.jdbc.store.MembershipWrite;
+import io.quorumlock.jdbc.store.NodeStatusTables;
 import io.quorumlock.jdbc.store.StatusChange;
-import io.quorumlock.jdbc.store.StatusTables;
 import io.quorumlock.jdbc.store.StoredMembershipView;
 import io.quorumlock.jdbc.store.StoredNodeMetadata;
 import io.quorumlock.jdbc.store.StoredStatus;
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * The statements about a {@link SimulatedDatabase} as a whole, each in a step of its own.
  * An older version neither reads nor writes metadata.
  */
-class StatusSteps implements StatusTables {
+class StatusSteps implements NodeStatusTables {
 
 	final SimulatedDatabase database;
 

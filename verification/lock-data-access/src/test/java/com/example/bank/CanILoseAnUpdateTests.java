@@ -13,7 +13,7 @@ import java.util.concurrent.Phaser;
 
 import com.example.bank.Teller.Way;
 import io.quorumlock.log.WarnOnce;
-import io.quorumlock.spring.reads.StaleReadGuard;
+import io.quorumlock.spring.reads.SessionCacheRefresher;
 import io.quorumlock.spring.transaction.TransactionListeners;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.PostgresDatabase;
@@ -177,7 +177,7 @@ class CanILoseAnUpdateTests {
 		for (ConfigurableApplicationContext instance : this.instances) {
 			// Each way has to earn its own warning, as if the application had just
 			// started
-			StaleReadGuard reads = Objects.requireNonNull(instance.getBean(TransactionListeners.class).reads());
+			SessionCacheRefresher reads = Objects.requireNonNull(instance.getBean(TransactionListeners.class).reads());
 			((WarnOnce) ReflectionTestUtils.getField(reads, "warnOnce")).reset();
 			instance.getBean(Teller.class).meanwhile = bothHaveRead::arriveAndAwaitAdvance;
 			deposits.add(Executors.callable(() -> deposit(instance, way)));

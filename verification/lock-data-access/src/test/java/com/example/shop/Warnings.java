@@ -9,7 +9,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
 import io.quorumlock.log.WarnOnce;
-import io.quorumlock.spring.reads.StaleReadGuard;
+import io.quorumlock.spring.reads.SessionCacheRefresher;
 import io.quorumlock.spring.transaction.TransactionListeners;
 import org.slf4j.LoggerFactory;
 
@@ -32,7 +32,7 @@ final class Warnings extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 	private final List<String> messages = new ArrayList<>();
 
 	Warnings(ApplicationContext application) {
-		StaleReadGuard reads = Objects.requireNonNull(application.getBean(TransactionListeners.class).reads());
+		SessionCacheRefresher reads = Objects.requireNonNull(application.getBean(TransactionListeners.class).reads());
 		((WarnOnce) ReflectionTestUtils.getField(reads, "warnOnce")).reset();
 		start();
 		this.library.addAppender(this);

@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.OnMissed;
-import io.quorumlock.shedlock.ScheduledTasks;
+import io.quorumlock.shedlock.ShedLockJobRegistrar;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
@@ -39,9 +39,9 @@ class BothLocksConfiguration {
 	 */
 	@Bean
 	@ConditionalOnSetting("lock.shedlock.also")
-	ScheduledTasks shedLockScheduledTasks(ConfigurableListableBeanFactory beanFactory,
+	ShedLockJobRegistrar shedLockScheduledTasks(ConfigurableListableBeanFactory beanFactory,
 			ObjectProvider<ExtendedLockConfigurationExtractor> annotations, JobCoordinator coordinator) {
-		return new ScheduledTasks(beanFactory, annotations.getIfAvailable(() -> {
+		return new ShedLockJobRegistrar(beanFactory, annotations.getIfAvailable(() -> {
 			throw refused("ShedLock's annotations are not enabled");
 		}), coordinator, OnMissed.SKIP);
 	}
@@ -49,7 +49,7 @@ class BothLocksConfiguration {
 	@Bean
 	@ConditionalOnSetting("lock.shedlock.also")
 	@Primary
-	LockProvider bothLocksProvider(LockManager lockManager, ScheduledTasks tasks, ListableBeanFactory beans) {
+	LockProvider bothLocksProvider(LockManager lockManager, ShedLockJobRegistrar tasks, ListableBeanFactory beans) {
 		List<String> former = Stream.of(beans.getBeanNamesForType(LockProvider.class))
 			.filter((name) -> !name.equals("bothLocksProvider"))
 			.toList();

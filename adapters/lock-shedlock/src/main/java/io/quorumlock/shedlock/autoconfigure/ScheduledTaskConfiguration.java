@@ -3,7 +3,7 @@ package io.quorumlock.shedlock.autoconfigure;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.shedlock.QuorumLockProvider;
-import io.quorumlock.shedlock.ScheduledTasks;
+import io.quorumlock.shedlock.ShedLockJobRegistrar;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.ExtendedLockConfigurationExtractor;
@@ -27,13 +27,13 @@ import org.springframework.context.annotation.Configuration;
 class ScheduledTaskConfiguration {
 
 	@Bean
-	ScheduledTasks shedLockScheduledTasks(ConfigurableListableBeanFactory beanFactory,
+	ShedLockJobRegistrar shedLockScheduledTasks(ConfigurableListableBeanFactory beanFactory,
 			ExtendedLockConfigurationExtractor annotations, JobCoordinator coordinator) {
-		return new ScheduledTasks(beanFactory, annotations, coordinator, OnMissed.RUN);
+		return new ShedLockJobRegistrar(beanFactory, annotations, coordinator, OnMissed.RUN);
 	}
 
 	@Bean
-	QuorumLockProvider quorumLockProvider(LockManager lockManager, ScheduledTasks tasks) {
+	QuorumLockProvider quorumLockProvider(LockManager lockManager, ShedLockJobRegistrar tasks) {
 		return tasks.lockProvider(lockManager);
 	}
 

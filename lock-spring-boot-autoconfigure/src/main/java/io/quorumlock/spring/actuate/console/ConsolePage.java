@@ -17,7 +17,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
 import io.quorumlock.election.Leader;
 import io.quorumlock.status.HeldLock;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +77,7 @@ final class ConsolePage {
 			.locks()
 			.stream()
 			.flatMap((lock) -> Stream.concat(lock.holders().stream(), lock.waiting().stream()))
-			.map(LockClaim::instanceId);
+			.map(HolderOrWaiter::instanceId);
 		Stream<String> candidates = overview.roles()
 			.stream()
 			.flatMap((role) -> Stream.concat(Stream.ofNullable(role.leader()).map(Leader::instanceId),
@@ -284,7 +284,7 @@ final class ConsolePage {
 				since(lock.askedAt()) + " ago", waiting, buttons.strip());
 	}
 
-	private String release(HeldLock held, LockClaim holder, String name) {
+	private String release(HeldLock held, HolderOrWaiter holder, String name) {
 		if (this.links.release() == null) {
 			return "";
 		}

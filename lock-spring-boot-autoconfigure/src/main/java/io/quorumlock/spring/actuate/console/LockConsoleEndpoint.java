@@ -29,7 +29,7 @@ import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.status.HeldLock;
 import io.quorumlock.status.HeldLocks;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -136,7 +136,7 @@ public class LockConsoleEndpoint {
 			.stream()
 			.filter((lock) -> lock.lock().scope() != LockScope.GLOBAL && lock.nodes() >= health.needed())
 			.flatMap((lock) -> lock.holders().stream())
-			.map(LockClaim::instanceId)
+			.map(HolderOrWaiter::instanceId)
 			.collect(Collectors.toSet());
 		return new InstanceTable(EndpointWait.await(registered), active);
 	}

@@ -42,9 +42,9 @@ final class EntityColumnReader {
 	/** The queries for copies that have not fitted the database when they last ran. */
 	private final Set<String> doubtful = ConcurrentHashMap.newKeySet();
 
-	private final TableMetadata tables = new TableMetadata();
+	private final EntityTableInspector tables = new EntityTableInspector();
 
-	TableMetadata tables() {
+	EntityTableInspector tables() {
 		return this.tables;
 	}
 
@@ -106,7 +106,7 @@ final class EntityColumnReader {
 	private @Nullable List<Object[]> attempt(SessionImplementor callers, Connection connection, RowQuery query,
 			List<Object> ids) throws SQLException {
 		boolean trial = !this.proven.contains(query.name());
-		Savepoint start = trial ? TableMetadata.savepoint(connection) : null;
+		Savepoint start = trial ? EntityTableInspector.savepoint(connection) : null;
 		try (Session own = ((Session) callers).getSessionFactory()
 			.withOptions()
 			.connection(connection)
@@ -124,7 +124,7 @@ final class EntityColumnReader {
 		catch (RuntimeException ex) {
 			// Any other failure of the database may have ended the caller's transaction
 			boolean unfit = !isFromDatabase(ex) || (trial && ex instanceof SQLGrammarException);
-			if (!unfit && !TableMetadata.isBusy(callers, ex)) {
+			if (!unfit && !EntityTableInspector.isBusy(callers, ex)) {
 				throw ex;
 			}
 			logger.debug("Could not run {}", query.name(), ex);

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  * the application, so that a {@link ColumnRounding} may have changed it. Otherwise it is
  * {@code null}
  */
-record StoredValueComparator(SessionImplementor session, @Nullable TableMetadata tables) {
+record StoredValueComparator(SessionImplementor session, @Nullable EntityTableInspector tables) {
 
 	/** Returns values that are the same only if they are equal. */
 	StoredValueComparator exact() {

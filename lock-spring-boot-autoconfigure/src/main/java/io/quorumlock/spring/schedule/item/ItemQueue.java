@@ -18,8 +18,8 @@ import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
+import io.quorumlock.spring.schedule.polling.JobHelperThreads;
 import io.quorumlock.spring.schedule.polling.JobState;
-import io.quorumlock.spring.schedule.polling.JobThreads;
 import io.quorumlock.spring.schedule.polling.RoundParticipation;
 import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.repository.JobStore;
@@ -195,7 +195,7 @@ public final class ItemQueue implements RoundParticipation {
 			beginsReporting = !missing.isEmpty() && !this.reporting;
 			this.reporting |= beginsReporting;
 		}
-		missing.forEach((lane) -> JobThreads.start(this.time, () -> work(lane)));
+		missing.forEach((lane) -> JobHelperThreads.start(this.time, () -> work(lane)));
 		if (beginsReporting) {
 			this.time.schedule(REPORT_INTERVAL.dividedBy(3), this::reportProgress);
 		}

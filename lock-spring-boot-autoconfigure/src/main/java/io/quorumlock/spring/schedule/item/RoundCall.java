@@ -22,8 +22,8 @@ import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.polling.SkipLog;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.run.RunDecision;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.ItemRecord;
@@ -93,13 +93,13 @@ final class RoundCall {
 	}
 
 	private @Nullable ItemRound join() {
-		CallReason reason = this.taskCall.reason();
+		TaskCallReason reason = this.taskCall.reason();
 		RunDecision decision = new RunDecision(this.store, this.poller, reason);
 		RoundOpener opener = new RoundOpener(this.job, decision);
 		this.poller.begin();
 		try {
 			Futures.await(this.job.origin().register());
-			if (reason == CallReason.OPERATOR) {
+			if (reason == TaskCallReason.OPERATOR) {
 				Futures.await(this.job.pauses().refresh());
 			}
 			if (decision.isHeldBack()) {
@@ -109,13 +109,13 @@ final class RoundCall {
 			HistoryEntry entry = view.newerFormat().isEmpty() ? opener.latestRound(view) : null;
 			// A catch-up does not join a round that is over. Spring's own calls do,
 			// because they may bring other items
-			if (entry == null || (reason == CallReason.CATCH_UP && entry.duration() != null)) {
+			if (entry == null || (reason == TaskCallReason.CATCH_UP && entry.duration() != null)) {
 				SkipLog.skipped(this.job, SkipLog.NOT_DUE);
 				return null;
 			}
 			TaskHandle handle = this.taskCall.handle();
 			return this.queue.beginCall(entry, view,
-					(reason == CallReason.OPERATOR) ? this.job.pauses().current() : null,
+					(reason == TaskCallReason.OPERATOR) ? this.job.pauses().current() : null,
 					(failure) -> handle.execute(() -> ReflectionUtils.rethrowRuntimeException(failure)));
 		}
 		catch (LockException ex) {

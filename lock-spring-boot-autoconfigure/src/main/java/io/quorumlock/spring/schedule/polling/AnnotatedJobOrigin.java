@@ -179,7 +179,7 @@ final class AnnotatedJobOrigin implements JobOrigin {
 					catch (Throwable ex) {
 						ReflectionUtils.rethrowRuntimeException(ex);
 					}
-				}, (task) -> JobThreads.start(this.time, () -> {
+				}, (task) -> JobHelperThreads.start(this.time, () -> {
 					try {
 						task.run();
 					}

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 import io.quorumlock.spring.schedule.repository.JobStore;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.scheduler.TaskTiming;
 import io.quorumlock.spring.schedule.stored.JobView;
@@ -51,13 +51,13 @@ public final class CallFilter {
 	 * block for one query.
 	 * @param scheduled the job with the schedules that apply to the call
 	 */
-	public boolean skips(JobDefinition scheduled, CallReason reason) {
+	public boolean skips(JobDefinition scheduled, TaskCallReason reason) {
 		// Round trips can only be saved if each call asks the store for the same lock
 		boolean hasFixedLock = this.job.declaredLock() instanceof JobLock.Plain plain && !plain.hasKeyExpression();
-		if (reason == CallReason.OPERATOR || !hasFixedLock || !this.store.get().canBeQueried()) {
+		if (reason == TaskCallReason.OPERATOR || !hasFixedLock || !this.store.get().canBeQueried()) {
 			return false;
 		}
-		boolean isQuerying = this.queriesFirst && reason == CallReason.TICK && !isDone(scheduled, reason);
+		boolean isQuerying = this.queriesFirst && reason == TaskCallReason.TICK && !isDone(scheduled, reason);
 		if (isQuerying) {
 			Futures.await(this.stateReader.refresh());
 		}
@@ -80,7 +80,7 @@ public final class CallFilter {
 	 * Returns whether the last known run covers a call. The view may be outdated, but a
 	 * later run would cover the call too.
 	 */
-	private boolean isDone(JobDefinition scheduled, CallReason reason) {
+	private boolean isDone(JobDefinition scheduled, TaskCallReason reason) {
 		JobView view = this.job.view().settled();
 		return view.last() != null && this.job.timing(scheduled, view).due(reason) == null;
 	}

@@ -3,7 +3,7 @@ package io.quorumlock.spring.schedule.polling;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +16,7 @@ final class HolderLivenessTracker {
 	/** How far the end of a lease may seem to move because answers are delayed. */
 	private static final long ERROR_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-	private @Nullable LockClaim holder;
+	private @Nullable HolderOrWaiter holder;
 
 	private long expiresAt;
 
@@ -26,7 +26,7 @@ final class HolderLivenessTracker {
 	private @Nullable Long activeAfter;
 
 	synchronized void reported(@Nullable OwnerReport report, long now) {
-		LockClaim before = this.holder;
+		HolderOrWaiter before = this.holder;
 		this.holder = (report != null) ? report.holder() : null;
 		long expires = now + ((report != null) ? report.remaining().toNanos() : 0);
 		if (this.holder == null || before == null) {

@@ -11,7 +11,7 @@ import io.quorumlock.LockException;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.schedule.repository.JobStore;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.spring.schedule.stored.RunHistory;
@@ -181,7 +181,7 @@ public final class JobPoller {
 		boolean isSubmitted = false;
 		try {
 			TaskHandle handle = this.job.origin().handle();
-			isSubmitted = handle != null && handle.call(CallReason.CATCH_UP, () -> on(PollEvent.EXTRA_CALL_ENDED));
+			isSubmitted = handle != null && handle.call(TaskCallReason.CATCH_UP, () -> on(PollEvent.EXTRA_CALL_ENDED));
 		}
 		finally {
 			if (!isSubmitted) {

@@ -9,7 +9,7 @@ import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.repository.JobPauses;
 import io.quorumlock.spring.schedule.repository.JobStateRepository;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
@@ -186,9 +186,9 @@ public final class JobState {
 	}
 
 	/** Marks the job as busy. Returns {@code false} if another call is in progress. */
-	public synchronized boolean begin(CallReason reason) {
+	public synchronized boolean begin(TaskCallReason reason) {
 		if (this.busy) {
-			this.requested |= reason == CallReason.OPERATOR;
+			this.requested |= reason == TaskCallReason.OPERATOR;
 			return false;
 		}
 		this.busy = true;

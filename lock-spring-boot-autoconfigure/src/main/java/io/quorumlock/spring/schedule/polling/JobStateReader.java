@@ -11,7 +11,7 @@ import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RunHistory;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,7 @@ final class JobStateReader {
 	 */
 	@Nullable String livingHolder(Duration within) {
 		OwnerReport report = this.owner;
-		LockClaim holder = (report != null) ? report.holder() : null;
+		HolderOrWaiter holder = (report != null) ? report.holder() : null;
 		if (holder != null && holder.instanceId().equals(this.store.get().instance())) {
 			return holder.instanceId();
 		}
@@ -140,7 +140,7 @@ final class JobStateReader {
 	}
 
 	private static boolean hasLeft(HistoryEntry run, OwnerReport report) {
-		LockClaim holder = report.holder();
+		HolderOrWaiter holder = report.holder();
 		return holder == null || !run.isOf(holder.instanceId());
 	}
 

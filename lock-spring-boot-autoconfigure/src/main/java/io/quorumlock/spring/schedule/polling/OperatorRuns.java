@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,7 @@ public final class OperatorRuns {
 			this.next = new RunResult(this.job.name());
 		}
 		TaskHandle handle = this.job.origin().handleForOperator();
-		if (handle == null || !handle.call(CallReason.OPERATOR, () -> called(result))) {
+		if (handle == null || !handle.call(TaskCallReason.OPERATOR, () -> called(result))) {
 			logger.atInfo()
 				.addKeyValue("job", this.job.name())
 				.log("Job {} does not run now, because Spring no longer schedules it", this.job.name());
@@ -90,7 +90,7 @@ public final class OperatorRuns {
 	 * other call
 	 * @return {@code false} if the job is busy
 	 */
-	public synchronized boolean begin(CallReason reason, @Nullable RunResult result) {
+	public synchronized boolean begin(TaskCallReason reason, @Nullable RunResult result) {
 		boolean hasBegun = this.job.begin(reason);
 		if (result != null) {
 			this.submitted.forEach((each) -> each.follow(hasBegun ? result : this.next));

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.quorumlock.job.ScheduledRun;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,8 +26,8 @@ public final class RunResult {
 	}
 
 	/** Returns the result for an operator's call, or {@code null} for any other call. */
-	public static @Nullable RunResult of(JobState job, CallReason reason) {
-		return (reason == CallReason.OPERATOR) ? new RunResult(job.name()) : null;
+	public static @Nullable RunResult of(JobState job, TaskCallReason reason) {
+		return (reason == TaskCallReason.OPERATOR) ? new RunResult(job.name()) : null;
 	}
 
 	/** Reports the end of the run, with its exception if it has failed. */

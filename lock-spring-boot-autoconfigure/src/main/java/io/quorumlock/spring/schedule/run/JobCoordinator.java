@@ -14,16 +14,16 @@ import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
+import io.quorumlock.spring.schedule.polling.JobHelperThreads;
 import io.quorumlock.spring.schedule.polling.JobListener;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.polling.JobState;
-import io.quorumlock.spring.schedule.polling.JobThreads;
 import io.quorumlock.spring.schedule.polling.JobWaitFinder;
 import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.repository.JobStore;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
@@ -161,7 +161,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 
 	private void noteTick(TaskCall call) {
 		TaskOwner owner = call.handle().owner();
-		JobPoller poller = (owner != null && call.reason() == CallReason.TICK && !call.isOneTime())
+		JobPoller poller = (owner != null && call.reason() == TaskCallReason.TICK && !call.isOneTime())
 				? this.registry.declared(owner) : null;
 		if (poller != null && !poller.job().declaredLock().hasRounds()) {
 			poller.on(PollEvent.TICK_BEGAN);
@@ -231,7 +231,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 		if (scheduled == null) {
 			return null;
 		}
-		if (taskCall.reason() == CallReason.TICK) {
+		if (taskCall.reason() == TaskCallReason.TICK) {
 			poller.on(PollEvent.TICK_REACHED_LOCK);
 		}
 		ScheduledCall call = taskCall.attachment(poller, ScheduledCall.class,
@@ -283,12 +283,12 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 	public static boolean isStandingBy() {
 		TaskCall taskCall = TaskCall.current();
 		return LeaseScope.all().isEmpty()
-				&& ((taskCall != null && taskCall.reason() != CallReason.TICK) || JobThreads.isCurrent());
+				&& ((taskCall != null && taskCall.reason() != TaskCallReason.TICK) || JobHelperThreads.isCurrent());
 	}
 
 	/** Returns whether the calling thread runs a scheduled method or one of its items. */
 	public static boolean isInScheduledWork() {
-		return TaskCall.current() != null || JobThreads.isCurrent();
+		return TaskCall.current() != null || JobHelperThreads.isCurrent();
 	}
 
 	/**

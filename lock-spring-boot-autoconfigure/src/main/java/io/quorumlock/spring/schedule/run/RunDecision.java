@@ -21,7 +21,7 @@ import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.SkipLog;
 import io.quorumlock.spring.schedule.repository.JobStore;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
@@ -52,7 +52,7 @@ public final class RunDecision {
 
 	private final JobState job;
 
-	private final CallReason reason;
+	private final TaskCallReason reason;
 
 	/** The job with the schedules that it had when the call began. */
 	private final JobDefinition calledAs;
@@ -60,7 +60,7 @@ public final class RunDecision {
 	/** The answers to {@link #askAhead}, if that was called. */
 	private volatile @Nullable CompletableFuture<Obstacles> obstacles;
 
-	public RunDecision(Supplier<JobStore> store, JobPoller poller, CallReason reason) {
+	public RunDecision(Supplier<JobStore> store, JobPoller poller, TaskCallReason reason) {
 		this.store = store;
 		this.poller = poller;
 		this.job = poller.job();
@@ -75,12 +75,12 @@ public final class RunDecision {
 	 * of that version, unless an operator has asked for the run.
 	 */
 	public @Nullable DueRun due(JobTiming timing) {
-		if (this.reason != CallReason.OPERATOR && !this.calledAs.equals(this.job.definition())) {
+		if (this.reason != TaskCallReason.OPERATOR && !this.calledAs.equals(this.job.definition())) {
 			// Spring has replaced the schedule while the call waited for the store
 			return null;
 		}
 		OptionalInt newer = timing.view().newerFormat();
-		if (newer.isEmpty() || this.reason == CallReason.OPERATOR) {
+		if (newer.isEmpty() || this.reason == TaskCallReason.OPERATOR) {
 			return timing.due(this.reason);
 		}
 		if (this.job.recordFailure()) {
@@ -101,7 +101,7 @@ public final class RunDecision {
 	 * operator's run never waits.
 	 */
 	public boolean isHeldBack() {
-		if (this.reason == CallReason.OPERATOR) {
+		if (this.reason == TaskCallReason.OPERATOR) {
 			return false;
 		}
 		Obstacles found = Futures.await(Objects.requireNonNullElseGet(this.obstacles, this::ask));
@@ -142,13 +142,13 @@ public final class RunDecision {
 	/** Logs that a run begins, if it catches up a run that was missed or cut short. */
 	public void logIfCatchUp(DueRun due, JobTiming timing) {
 		HistoryEntry unfinished = timing.unfinished();
-		if (unfinished != null && this.reason != CallReason.OPERATOR && timing.job().onMissed() == OnMissed.RUN) {
+		if (unfinished != null && this.reason != TaskCallReason.OPERATOR && timing.job().onMissed() == OnMissed.RUN) {
 			logger.atInfo()
 				.addKeyValue("job", this.job.name())
 				.log("Scheduled method {} runs again, because its run for {} on instance '{}' was cut short",
 						this.job.name(), local(unfinished.dueAt()), unfinished.instance());
 		}
-		else if (this.reason == CallReason.CATCH_UP) {
+		else if (this.reason == TaskCallReason.CATCH_UP) {
 			logIfMissed(due.run(), timing);
 		}
 	}
@@ -181,7 +181,7 @@ public final class RunDecision {
 	 * answer.
 	 */
 	public void refused(LockException refusal) {
-		if (this.reason == CallReason.OPERATOR) {
+		if (this.reason == TaskCallReason.OPERATOR) {
 			logger.atInfo()
 				.addKeyValue("job", this.job.name())
 				.log("Scheduled method {} does not run now: {}", this.job.name(), refusal.getMessage());

@@ -10,16 +10,16 @@ import io.quorumlock.LockException;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.CallFilter;
+import io.quorumlock.spring.schedule.polling.JobHelperThreads;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
-import io.quorumlock.spring.schedule.polling.JobThreads;
 import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.polling.RunResult;
 import io.quorumlock.spring.schedule.polling.SkipLog;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.repository.RunRepository;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
@@ -68,7 +68,7 @@ public final class ScheduledCall {
 
 	private final @Nullable TaskCall taskCall;
 
-	private final CallReason reason;
+	private final TaskCallReason reason;
 
 	private final RunDecision decision;
 
@@ -94,7 +94,7 @@ public final class ScheduledCall {
 		this.job = poller.job();
 		this.scheduled = scheduled;
 		this.taskCall = taskCall;
-		this.reason = (taskCall != null) ? taskCall.reason() : CallReason.TICK;
+		this.reason = (taskCall != null) ? taskCall.reason() : TaskCallReason.TICK;
 		this.decision = new RunDecision(store, poller, this.reason);
 		RunResult outcome = RunResult.of(this.job, this.reason);
 		this.result = outcome;
@@ -213,14 +213,14 @@ public final class ScheduledCall {
 			acquisition.run();
 		}
 		else {
-			JobThreads.start(this.time, acquisition);
+			JobHelperThreads.start(this.time, acquisition);
 		}
 		return result;
 	}
 
 	private boolean isNeedless() {
 		CallFilter filter = this.poller.filter();
-		return (this.reason == CallReason.TICK && this.taskCall != null
+		return (this.reason == TaskCallReason.TICK && this.taskCall != null
 				&& filter.dropsFromBacklog(this.taskCall.handle())) || filter.skips(this.scheduled, this.reason);
 	}
 

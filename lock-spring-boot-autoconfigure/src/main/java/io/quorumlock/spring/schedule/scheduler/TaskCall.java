@@ -20,7 +20,7 @@ public final class TaskCall {
 
 	private final TaskHandle handle;
 
-	private final CallReason reason;
+	private final TaskCallReason reason;
 
 	private final Thread thread = Thread.currentThread();
 
@@ -30,7 +30,7 @@ public final class TaskCall {
 
 	private boolean skipped;
 
-	TaskCall(TaskHandle handle, CallReason reason) {
+	TaskCall(TaskHandle handle, TaskCallReason reason) {
 		this.handle = handle;
 		this.reason = reason;
 	}
@@ -49,7 +49,7 @@ public final class TaskCall {
 		return this.handle.timing().kind() == TaskTiming.Kind.ONCE;
 	}
 
-	public CallReason reason() {
+	public TaskCallReason reason() {
 		return this.reason;
 	}
 

@@ -99,7 +99,7 @@ public final class TaskHandle {
 	 * @param ended runs when the call has returned or thrown
 	 * @return {@code false} if the scheduler has been shut down
 	 */
-	public boolean call(CallReason reason, Runnable ended) {
+	public boolean call(TaskCallReason reason, Runnable ended) {
 		return submit(marked(reason, ended));
 	}
 
@@ -123,16 +123,16 @@ public final class TaskHandle {
 
 	/** Returns the task that the scheduler runs in place of Spring's own. */
 	Runnable tick() {
-		return marked(CallReason.TICK, () -> {
+		return marked(TaskCallReason.TICK, () -> {
 		});
 	}
 
-	private Runnable marked(CallReason reason, Runnable ended) {
+	private Runnable marked(TaskCallReason reason, Runnable ended) {
 		QualifiedTask marked = new QualifiedTask(this.task, () -> {
 			try {
 				// A shutdown cancels Spring's own calls, but not a catch-up that is
 				// already queued, so skip that here
-				if (reason != CallReason.CATCH_UP || isRepeating()) {
+				if (reason != TaskCallReason.CATCH_UP || isRepeating()) {
 					new TaskCall(this, reason).run(this.beginning, this.task);
 				}
 			}

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.ScheduledRun;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
@@ -105,19 +105,19 @@ public record JobTiming(JobDefinition job, RunKind kind, JobView view, @Nullable
 	}
 
 	/** Returns the run that a call begins, or {@code null} if the job is not due. */
-	public @Nullable DueRun due(CallReason reason) {
-		if (reason == CallReason.OPERATOR) {
+	public @Nullable DueRun due(TaskCallReason reason) {
+		if (reason == TaskCallReason.OPERATOR) {
 			return forOperator();
 		}
-		if (!this.job.isEnabled() || (reason == CallReason.CATCH_UP && !catchesUp())) {
+		if (!this.job.isEnabled() || (reason == TaskCallReason.CATCH_UP && !catchesUp())) {
 			return null;
 		}
-		DueRun scheduled = scheduled(reason == CallReason.TICK);
+		DueRun scheduled = scheduled(reason == TaskCallReason.TICK);
 		HistoryEntry unfinished = catchesUp() ? unfinished() : null;
 		if (unfinished != null) {
 			return (scheduled != null) ? including(scheduled, unfinished) : again(unfinished);
 		}
-		if (scheduled == null && reason == CallReason.TICK && this.view.last() == null) {
+		if (scheduled == null && reason == TaskCallReason.TICK && this.view.last() == null) {
 			return new DueRun(run(this.job.schedules().get(0).present(this.now), null), false, null);
 		}
 		return scheduled;

@@ -18,7 +18,7 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.node.set.RegisteredInstance;
 import io.quorumlock.status.HeldLock;
 import io.quorumlock.status.HeldLocks;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -109,7 +109,7 @@ class ConsolePageTests {
 	@Test
 	void instanceThatStandsByForAJobIsNoBlockedCaller() {
 		this.locks.add(new HeldLock(LockName.of("nightly"), "a", new FencingToken(1), Duration.ofSeconds(20), 3,
-				List.of(new LockClaim("b", 2))));
+				List.of(new HolderOrWaiter("b", 2))));
 		assertThat(html()).contains("b</span> stands by", "nobody waits");
 	}
 

@@ -9,7 +9,7 @@ import javax.sql.DataSource;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.datasource.Applications;
 import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.reads.StaleReadGuard;
+import io.quorumlock.spring.reads.SessionCacheRefresher;
 import io.quorumlock.testkit.PostgresDatabase;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -128,7 +128,7 @@ class TransactionAdviceTests {
 		DataSource dataSource = this.database.dataSource();
 		Supplier<Integer> balance = () -> new JdbcTemplate(dataSource).queryForObject("select balance from account",
 				Integer.class);
-		try (Warnings warnings = new Warnings(StaleReadGuard.class)) {
+		try (Warnings warnings = new Warnings(SessionCacheRefresher.class)) {
 			shop(dataSource).run((context) -> {
 				TransactionTemplate caller = new TransactionTemplate(context.getBean(PlatformTransactionManager.class));
 				caller.setIsolationLevelName(isolation);

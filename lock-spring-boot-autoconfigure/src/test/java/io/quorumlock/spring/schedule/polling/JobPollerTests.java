@@ -30,7 +30,7 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.time.TimeSource;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Timers;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,7 +144,7 @@ class JobPollerTests {
 			.completedFuture(key.startsWith(RunHistory.key("")) ? Optional.of(history) : Optional.empty()));
 		willAnswer((call) -> {
 			Consumer<OwnerReport> answer = call.getArgument(1);
-			answer.accept(new OwnerReport(new LockClaim(holder, 1), Duration.ofSeconds(1), 1, true));
+			answer.accept(new OwnerReport(new HolderOrWaiter(holder, 1), Duration.ofSeconds(1), 1, true));
 			return null;
 		}).given(this.engine).queryOwner(any(), any());
 		return this.registry.addFromCode(JOB, LOCK).readStatus().join().state() == JobStatus.State.RUNNING;

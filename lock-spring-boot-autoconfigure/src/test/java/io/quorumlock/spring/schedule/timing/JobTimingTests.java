@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.ScheduledRun;
-import io.quorumlock.spring.schedule.scheduler.CallReason;
+import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RunHistory;
@@ -48,7 +48,7 @@ class JobTimingTests {
 			"09:00:00, 09:00:00, 10:10:00, 10:10:01, false, an hour that the last run covered",
 			"09:00:00, 09:00:00, 09:00:05, 13:00:00, true, hours that were missed" })
 	void cronIsDueOnceOnAllInstances(String due, String start, String end, String now, boolean expected, String what) {
-		assertThat(isDue(cron("0 0 * * * *"), last(due, start, end, now), CallReason.TICK, at(now)))
+		assertThat(isDue(cron("0 0 * * * *"), last(due, start, end, now), TaskCallReason.TICK, at(now)))
 			.isEqualTo(expected);
 	}
 
@@ -58,17 +58,17 @@ class JobTimingTests {
 	void cronDoesNotRunBeforeItIsDue(String now, boolean expected, String due, String what) {
 		JobTiming timing = timing(cron("* * * * * *"), OnMissed.RUN, last("09:00:00", "09:00:00", "09:00:00.050", now),
 				at(now));
-		assertThat(dueAt(timing, CallReason.TICK)).isEqualTo(expected ? at(due) : null);
+		assertThat(dueAt(timing, TaskCallReason.TICK)).isEqualTo(expected ? at(due) : null);
 		assertThat(timing.callAt(true)).isEqualTo(at(due).plus(Schedule.TIMER_ERROR));
 	}
 
 	@Test
 	void cronDoesNotStopAfterARunOfAnInstanceWhoseClockWasFarAhead() {
 		SavedRun ahead = new SavedRun(at("10:00:00"), at("10:00:00"), at("10:00:05"), null, "a");
-		assertThat(isDue(cron("0 * * * * *"), new SavedRun.Last(ahead, Duration.ofSeconds(20)), CallReason.TICK,
+		assertThat(isDue(cron("0 * * * * *"), new SavedRun.Last(ahead, Duration.ofSeconds(20)), TaskCallReason.TICK,
 				at("09:00:00")))
 			.isTrue();
-		assertThat(isDue(cron("0 * * * * *"), new SavedRun.Last(ahead, Duration.ofSeconds(20)), CallReason.TICK,
+		assertThat(isDue(cron("0 * * * * *"), new SavedRun.Last(ahead, Duration.ofSeconds(20)), TaskCallReason.TICK,
 				at("09:00:30")))
 			.isFalse();
 	}
@@ -83,10 +83,10 @@ class JobTimingTests {
 		SavedRun.Last last = null;
 		for (int i = 0; i < 1000; i++) {
 			Instant now = spring.nextExecution(context);
-			assertThat(isDue(cron(expression), last, CallReason.TICK, now)).as("due at %s", now).isTrue();
+			assertThat(isDue(cron(expression), last, TaskCallReason.TICK, now)).as("due at %s", now).isTrue();
 			Instant end = now.plusSeconds(1);
 			last = new SavedRun.Last(new SavedRun(now, now, end, null, "a"), Duration.ZERO);
-			assertThat(isDue(cron(expression), last, CallReason.TICK, end)).as("due after %s", now).isFalse();
+			assertThat(isDue(cron(expression), last, TaskCallReason.TICK, end)).as("due after %s", now).isFalse();
 			context.update(now, now, end);
 		}
 	}
@@ -108,7 +108,7 @@ class JobTimingTests {
 			0 30 2,3 * * * | 25T00:30 | CATCH_UP | 25T12:00 | 25T02:30 |          | a later time is missed
 			0 30 * * * *   | 25T00:30 | CATCH_UP | 25T01:45 | 25T01:30 |          | an hourly job has one more hour
 			""")
-	void timeThatComesTwiceIsNotCaughtUpIfItHasRun(String expression, String ran, CallReason reason, String now,
+	void timeThatComesTwiceIsNotCaughtUpIfItHasRun(String expression, String ran, TaskCallReason reason, String now,
 			String due, String missed, String what) {
 		Function<String, Instant> october = (time) -> Instant.parse("2026-10-" + time + ":00Z");
 		Instant last = october.apply(ran);
@@ -133,7 +133,7 @@ class JobTimingTests {
 		JobTiming timing = timing(cron("0 30 2 * * *"), OnMissed.RUN,
 				new SavedRun.Last(new SavedRun(last, last, last, last, "a"), Duration.ZERO),
 				Instant.parse("2026-03-29T12:00:00Z"));
-		assertThat(timing.due(CallReason.CATCH_UP)).isNull();
+		assertThat(timing.due(TaskCallReason.CATCH_UP)).isNull();
 		assertThat(timing.next()).isEqualTo("2026-03-30T00:30:00Z");
 	}
 
@@ -144,13 +144,13 @@ class JobTimingTests {
 			"09:00:00, 10:30:00, 10:31:00, true, a time that passed during the last run",
 			"09:00:00, 10:30:00, 11:00:00, true, the next time after such a run" })
 	void rateIsCountedFromTheLastRunAnywhere(String due, String end, String now, boolean expected, String what) {
-		assertThat(isDue(HOURLY, last(due, due, end, now), CallReason.TICK, at(now))).isEqualTo(expected);
+		assertThat(isDue(HOURLY, last(due, due, end, now), TaskCallReason.TICK, at(now))).isEqualTo(expected);
 	}
 
 	@Test
 	void lateStartDoesNotDelayTheNextRun() {
 		SavedRun late = new SavedRun(at("09:00:00"), at("09:45:00"), at("10:05:00"), null, "a");
-		assertThat(isDue(HOURLY, new SavedRun.Last(late, Duration.ZERO), CallReason.TICK, at("10:05:00"))).isTrue();
+		assertThat(isDue(HOURLY, new SavedRun.Last(late, Duration.ZERO), TaskCallReason.TICK, at("10:05:00"))).isTrue();
 	}
 
 	@ParameterizedTest(name = "{4}")
@@ -168,14 +168,14 @@ class JobTimingTests {
 	void rateDoesNotDependOnWallClocks() {
 		SavedRun ran = new SavedRun(at("09:00:00"), at("09:00:00"), at("09:00:05"), null, "a");
 		Instant wrong = at("17:00:00");
-		assertThat(isDue(HOURLY, new SavedRun.Last(ran, Duration.ofMinutes(10)), CallReason.TICK, wrong)).isFalse();
-		assertThat(isDue(HOURLY, new SavedRun.Last(ran, Duration.ofMinutes(60)), CallReason.TICK, wrong)).isTrue();
+		assertThat(isDue(HOURLY, new SavedRun.Last(ran, Duration.ofMinutes(10)), TaskCallReason.TICK, wrong)).isFalse();
+		assertThat(isDue(HOURLY, new SavedRun.Last(ran, Duration.ofMinutes(60)), TaskCallReason.TICK, wrong)).isTrue();
 	}
 
 	@Test
 	void rateKeepsItsPaceAlthoughAnotherInstanceIsLate() {
 		SavedRun.Last last = last("09:00:00", "09:00:00", "09:00:05", "10:20:00");
-		assertThat(dueAt(timing(HOURLY, OnMissed.RUN, last, at("10:20:00")), CallReason.TICK))
+		assertThat(dueAt(timing(HOURLY, OnMissed.RUN, last, at("10:20:00")), TaskCallReason.TICK))
 			.isEqualTo(at("10:00:00"));
 	}
 
@@ -183,12 +183,13 @@ class JobTimingTests {
 	@CsvSource({ "09:30:00, 10:29:00, false", "09:30:00, 10:30:00, true" })
 	void delayIsCountedFromTheEndOfTheLastRun(String end, String now, boolean expected) {
 		Schedule delay = new Schedule.Delay(Duration.ofHours(1));
-		assertThat(isDue(delay, last("09:00:00", "09:00:00", end, now), CallReason.TICK, at(now))).isEqualTo(expected);
+		assertThat(isDue(delay, last("09:00:00", "09:00:00", end, now), TaskCallReason.TICK, at(now)))
+			.isEqualTo(expected);
 	}
 
 	@ParameterizedTest
 	@EnumSource
-	void rateThatNeverRanIsDueOnceItIsCalled(CallReason reason) {
+	void rateThatNeverRanIsDueOnceItIsCalled(TaskCallReason reason) {
 		assertThat(dueAt(timing(HOURLY, OnMissed.RUN, null, at("09:00:00")), reason)).isEqualTo(at("09:00:00"));
 	}
 
@@ -196,10 +197,10 @@ class JobTimingTests {
 	void missedRunIsCaughtUpUnlessThatIsNotWanted() {
 		SavedRun.Last last = last("09:00:00", "09:00:00", "09:00:05", "10:00:01");
 		Schedule cron = cron("0 0 * * * *");
-		assertThat(dueAt(timing(cron, OnMissed.RUN, last, at("10:00:01")), CallReason.CATCH_UP))
+		assertThat(dueAt(timing(cron, OnMissed.RUN, last, at("10:00:01")), TaskCallReason.CATCH_UP))
 			.isEqualTo(at("10:00:00"));
-		assertThat(dueAt(timing(cron, OnMissed.SKIP, last, at("10:00:01")), CallReason.CATCH_UP)).isNull();
-		assertThat(dueAt(timing(cron, OnMissed.RUN, last, at("09:59:59.900")), CallReason.CATCH_UP)).isNull();
+		assertThat(dueAt(timing(cron, OnMissed.SKIP, last, at("10:00:01")), TaskCallReason.CATCH_UP)).isNull();
+		assertThat(dueAt(timing(cron, OnMissed.RUN, last, at("09:59:59.900")), TaskCallReason.CATCH_UP)).isNull();
 	}
 
 	/** The last run was at 01:00, and the schedule is in force since 15:00. */
@@ -214,7 +215,7 @@ class JobTimingTests {
 	void newScheduleDoesNotApplyToThePast(String schedule, String now, String due, String missed, String what) {
 		JobView view = view(last("01:00:00", "01:00:00", "01:00:05", now));
 		DueRun run = new JobTiming(job(schedule(schedule), OnMissed.RUN), RunKind.SINGLE, view, at("15:00:00"), at(now))
-			.due(CallReason.CATCH_UP);
+			.due(TaskCallReason.CATCH_UP);
 		assertThat((run != null) ? run.run() : null).isEqualTo(
 				(due != null) ? new ScheduledRun(at(due), Optional.ofNullable(missed).map(JobTimingTests::at)) : null);
 	}
@@ -228,8 +229,8 @@ class JobTimingTests {
 			FAILED    | true  | OPERATOR | 01:00:00 | true  | an operator repeats the failed time
 			SUCCEEDED | true  | OPERATOR | 16:00:00 | false | an operator's run after a success
 			""")
-	void latestRunDecidesWhichTimeIsRun(HistoryEntry.Outcome outcome, boolean isSaved, CallReason reason, String due,
-			Boolean isRepeat, String what) {
+	void latestRunDecidesWhichTimeIsRun(HistoryEntry.Outcome outcome, boolean isSaved, TaskCallReason reason,
+			String due, Boolean isRepeat, String what) {
 		JobView view = view(isSaved ? last("01:00:00", "01:00:00", "01:00:05", "16:00:00") : null,
 				past("01:00:00", isSaved ? Duration.ofSeconds(5) : null, outcome));
 		DueRun run = new JobTiming(job(cron("0 0 2 * * *"), OnMissed.RUN), RunKind.SINGLE, view, at("15:00:00"),
@@ -242,9 +243,9 @@ class JobTimingTests {
 	@Test
 	void timesThatAreNotCaughtUpAreShownAsSkipped() {
 		SavedRun.Last last = last("09:00:00", "09:00:00", "09:00:05", "13:00:00");
-		assertThat(timing(cron("0 0 * * * *"), OnMissed.SKIP, last, at("13:00:00")).due(CallReason.TICK).skipped())
+		assertThat(timing(cron("0 0 * * * *"), OnMissed.SKIP, last, at("13:00:00")).due(TaskCallReason.TICK).skipped())
 			.isEqualTo(at("10:00:00"));
-		assertThat(timing(cron("0 0 * * * *"), OnMissed.RUN, last, at("13:00:00")).due(CallReason.TICK).skipped())
+		assertThat(timing(cron("0 0 * * * *"), OnMissed.RUN, last, at("13:00:00")).due(TaskCallReason.TICK).skipped())
 			.isNull();
 	}
 
@@ -276,11 +277,11 @@ class JobTimingTests {
 		assertThat(SavedRun.parse(never.text())).isEqualTo(never);
 	}
 
-	private static boolean isDue(Schedule schedule, SavedRun.Last last, CallReason reason, Instant now) {
+	private static boolean isDue(Schedule schedule, SavedRun.Last last, TaskCallReason reason, Instant now) {
 		return timing(schedule, OnMissed.RUN, last, now).due(reason) != null;
 	}
 
-	private static Instant dueAt(JobTiming timing, CallReason reason) {
+	private static Instant dueAt(JobTiming timing, TaskCallReason reason) {
 		DueRun due = timing.due(reason);
 		return (due != null) ? due.run().dueAt() : null;
 	}
@@ -336,7 +337,7 @@ class JobTimingTests {
 		Instant at = january.apply(now);
 		SavedRun.Last last = new SavedRun.Last(new SavedRun(first, first, first, first, "a"),
 				Duration.between(first, at));
-		assertThat(timing(schedule(schedule), onMissed, last, at).due(CallReason.TICK).run())
+		assertThat(timing(schedule(schedule), onMissed, last, at).due(TaskCallReason.TICK).run())
 			.isEqualTo(new ScheduledRun(january.apply(due), Optional.ofNullable(missed).map(january)));
 	}
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 public interface LeaseTables {
 
 	/** Returns the statements about the node as a whole. */
-	StatusTables status();
+	NodeStatusTables status();
 
 	/** Reads the clock, the incarnation, the row of a name and the sessions involved. */
 	StoredState read(@Nullable String name, @Nullable SessionId session) throws SQLException;

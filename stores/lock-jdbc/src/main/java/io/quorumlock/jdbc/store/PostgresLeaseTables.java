@@ -96,8 +96,9 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 	 * clock has passed every token from before the incarnation.
 	 */
 	private static final String HAS_RAISED_TOKENS = "exists (select 1 from lock_session s where "
-			+ SqlStatusTables.IS_SESSION + " and s.incarnation = ?) or exists (select 1 from lock_name where name = '' "
-			+ "and successor = '" + QuarantineCause.NEW.code() + "') or " + Dialect.POSTGRESQL.clockMicros() + " > ?";
+			+ SqlNodeStatusTables.IS_SESSION
+			+ " and s.incarnation = ?) or exists (select 1 from lock_name where name = '' " + "and successor = '"
+			+ QuarantineCause.NEW.code() + "') or " + Dialect.POSTGRESQL.clockMicros() + " > ?";
 
 	private final List<String> acquireOrRelease;
 

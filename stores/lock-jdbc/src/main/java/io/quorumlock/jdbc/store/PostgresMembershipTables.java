@@ -14,10 +14,10 @@ import io.quorumlock.node.StatusRules;
 import io.quorumlock.node.set.RegisteredLockManager;
 
 /**
- * The {@link StatusTables} of a connection to PostgreSQL that takes part in the roll
+ * The {@link NodeStatusTables} of a connection to PostgreSQL that takes part in the roll
  * call. {@link MembershipRows} describes the rows.
  */
-final class PostgresMembershipTables extends SqlStatusTables {
+final class PostgresMembershipTables extends SqlNodeStatusTables {
 
 	/**
 	 * The id of a row that says that a connection which takes part has opened a session

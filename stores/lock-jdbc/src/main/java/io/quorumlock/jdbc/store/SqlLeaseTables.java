@@ -33,7 +33,7 @@ public class SqlLeaseTables implements LeaseTables {
 
 	final ServerIdentity server;
 
-	private final SqlStatusTables status;
+	private final SqlNodeStatusTables status;
 
 	final LeaseStatements sql;
 
@@ -60,7 +60,7 @@ public class SqlLeaseTables implements LeaseTables {
 		this.presence = new PresenceLock(this.runner);
 		this.sql = new LeaseStatements(dialect, prefix, participant != null);
 		this.status = (participant != null) ? new PostgresMembershipTables(this, this.sql, participant)
-				: new SqlStatusTables(this, this.sql);
+				: new SqlNodeStatusTables(this, this.sql);
 		this.batches = NameBatches.of(this.runner, this.sql);
 		this.server = new ServerIdentity(this.runner);
 	}
@@ -90,7 +90,7 @@ public class SqlLeaseTables implements LeaseTables {
 	}
 
 	@Override
-	public final StatusTables status() {
+	public final NodeStatusTables status() {
 		return this.status;
 	}
 

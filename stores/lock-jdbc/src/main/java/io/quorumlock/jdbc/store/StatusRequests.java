@@ -34,7 +34,7 @@ final class StatusRequests {
 
 	private final LeaseTables tables;
 
-	private final StatusTables status;
+	private final NodeStatusTables status;
 
 	private final NodeRules rules;
 

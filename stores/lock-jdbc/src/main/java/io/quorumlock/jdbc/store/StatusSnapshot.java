@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class StatusSnapshot implements NodeState {
 
-	private final StatusTables tables;
+	private final NodeStatusTables tables;
 
 	private final StoredStatus status;
 
-	StatusSnapshot(StatusTables tables, StoredStatus status) {
+	StatusSnapshot(NodeStatusTables tables, StoredStatus status) {
 		this.tables = tables;
 		this.status = status;
 	}

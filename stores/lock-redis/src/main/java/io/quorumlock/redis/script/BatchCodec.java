@@ -15,7 +15,7 @@ import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedValue;
 import io.quorumlock.redis.server.RedisNodeSettings;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /** Translates operations into the arguments of the script, and its reply into answers. */
@@ -244,9 +244,9 @@ public final class BatchCodec {
 		List<HeldName> names = new ArrayList<>();
 		for (int i = 1; i < lines.length; i++) {
 			String[] words = lines[i].split(" ", -1);
-			List<LockClaim> queue = new ArrayList<>();
+			List<HolderOrWaiter> queue = new ArrayList<>();
 			for (int j = 4; j < words.length; j += 2) {
-				queue.add(new LockClaim(unescape(words[j]), number(words[j + 1])));
+				queue.add(new HolderOrWaiter(unescape(words[j]), number(words[j + 1])));
 			}
 			names.add(new HeldName(unescape(words[0]), unescape(words[1]), number(words[2]), number(words[3]),
 					List.copyOf(queue)));

@@ -13,7 +13,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.redis.server.RedisNodeSettings;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -110,7 +110,8 @@ class BatchCodecTests {
 				arguments(READ, "M 5 2 60 page 17 ", new Answer.Saved(new SavedValue(5, 2, "page 17 "), 60)),
 				arguments(LIST, "L 0", new Answer.Held(List.of(), "0")),
 				arguments(LIST, "L 18446744073709551615\na%20b%0A+ h 5 60 i 7",
-						new Answer.Held(List.of(new HeldName("a b\n+", "h", 5, 60, List.of(new LockClaim("i", 7)))),
+						new Answer.Held(
+								List.of(new HeldName("a b\n+", "h", 5, 60, List.of(new HolderOrWaiter("i", 7)))),
 								"18446744073709551615")),
 				arguments(HEARTBEAT, "R 5 6 0 3000 new give_up 8 2 1 9 40 0 77",
 						new Answer.RollCallStatus(VOTING, Answer.Offer.GIVE_UP, new MembershipView(8, 2), 1, 9, 40,

@@ -10,7 +10,7 @@ import io.quorumlock.node.Operation;
  * The part of the {@link LeaseTables} that concerns the node as a whole: its restart
  * guard, its metadata and its roll call.
  */
-public interface StatusTables {
+public interface NodeStatusTables {
 
 	/** Reads the clock, the incarnation and the metadata. */
 	StoredStatus read() throws SQLException;

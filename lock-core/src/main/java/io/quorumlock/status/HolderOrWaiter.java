@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
  * An instance that holds a lock or waits for it, together with the fencing token that it
  * has or asks for. This class is internal.
  */
-public record LockClaim(String instanceId, long token) {
+public record HolderOrWaiter(String instanceId, long token) {
 
 	/**
 	 * Returns the time at which the instance asked the store for the lock. A token is

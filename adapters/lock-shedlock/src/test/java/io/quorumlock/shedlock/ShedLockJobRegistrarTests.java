@@ -25,7 +25,7 @@ import static org.mockito.Mockito.mock;
 /**
  * Tests which methods run once for all instances.
  */
-class ScheduledTasksTests {
+class ShedLockJobRegistrarTests {
 
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(ShedLockAutoConfiguration.class, LockAutoConfiguration.class))

@@ -11,7 +11,7 @@ import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.election.term.TermLifecycle;
-import io.quorumlock.status.LockClaim;
+import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param term supplies the term that this instance leads, or {@code null} if it is a
  * follower
  */
-record CommandHandler(RoleContext context, RoleChannel channel, LeaderTracker leaders, CandidateTracker candidates,
-		Supplier<@Nullable TermLifecycle> term) {
+record LeadershipCommandHandler(RoleContext context, RoleChannel channel, LeaderTracker leaders,
+		CandidateTracker candidates, Supplier<@Nullable TermLifecycle> term) {
 
 	CommandResult handle(LeadershipCommand command) {
 		if (command instanceof LeadershipCommand.StepDown stepDown) {
@@ -49,7 +49,7 @@ record CommandHandler(RoleContext context, RoleChannel channel, LeaderTracker le
 
 	private CommandResult end(@Nullable Long expected, @Nullable String successor, @Nullable Duration cooldown,
 			@Nullable Duration drainTimeout) {
-		LockClaim leader = leader();
+		HolderOrWaiter leader = leader();
 		if (leader == null) {
 			if (expected == null) {
 				return CommandResult.NO_LEADER;
@@ -82,12 +82,14 @@ record CommandHandler(RoleContext context, RoleChannel channel, LeaderTracker le
 
 	// This instance's own term comes first. If the store has lost its highest tokens, a
 	// term that is over may have a higher number
-	private @Nullable LockClaim leader() {
+	private @Nullable HolderOrWaiter leader() {
 		TermLifecycle current = this.term.get();
 		if (current != null) {
-			return new LockClaim(this.context.self(), current.gate().number());
+			return new HolderOrWaiter(this.context.self(), current.gate().number());
 		}
-		return this.leaders.leader().map((leader) -> new LockClaim(leader.instanceId(), leader.term())).orElse(null);
+		return this.leaders.leader()
+			.map((leader) -> new HolderOrWaiter(leader.instanceId(), leader.term()))
+			.orElse(null);
 	}
 
 	private StepDownPlan plan(RoleMessage.StepDownRequested request) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** How the library recognizes the threads that it has started for jobs. */
-class JobThreadsTests {
+class JobHelperThreadsTests {
 
 	private final TimeSource time = new SystemTimeSource(false);
 
@@ -17,16 +17,16 @@ class JobThreadsTests {
 
 	@Test
 	void threadOfAJobIsRecognizedAfterAnItemHasRenamedIt() {
-		JobThreads.start(this.time, () -> {
+		JobHelperThreads.start(this.time, () -> {
 			Thread.currentThread().setName("tenant-7");
-			this.isRecognized.complete(JobThreads.isCurrent());
+			this.isRecognized.complete(JobHelperThreads.isCurrent());
 		});
 		assertThat(this.isRecognized.join()).isTrue();
 	}
 
 	@Test
 	void otherThreadWithASimilarNameIsNotRecognized() {
-		this.time.start("lock-job-", () -> this.isRecognized.complete(JobThreads.isCurrent()));
+		this.time.start("lock-job-", () -> this.isRecognized.complete(JobHelperThreads.isCurrent()));
 		assertThat(this.isRecognized.join()).isFalse();
 	}
 

@@ -36,7 +36,7 @@ import org.springframework.util.ClassUtils;
  * jobs, so that each runs on one instance at each scheduled time. A method that shares
  * its lock with another method does not become a job, and is only locked.
  */
-public final class ScheduledTasks implements SmartInitializingSingleton {
+public final class ShedLockJobRegistrar implements SmartInitializingSingleton {
 
 	private final ConfigurableListableBeanFactory beanFactory;
 
@@ -48,8 +48,8 @@ public final class ScheduledTasks implements SmartInitializingSingleton {
 
 	private final Map<LockName, JobDefinition> jobs = new ConcurrentHashMap<>();
 
-	public ScheduledTasks(ConfigurableListableBeanFactory beanFactory, ExtendedLockConfigurationExtractor annotations,
-			JobCoordinator coordinator, OnMissed onMissed) {
+	public ShedLockJobRegistrar(ConfigurableListableBeanFactory beanFactory,
+			ExtendedLockConfigurationExtractor annotations, JobCoordinator coordinator, OnMissed onMissed) {
 		this.beanFactory = beanFactory;
 		this.annotations = annotations;
 		this.coordinator = coordinator;

@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * calls a locked method.
  */
 @Tag("gate")
-class StaleReadGuardTests extends OpenView {
+class SessionCacheRefresherTests extends OpenView {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })

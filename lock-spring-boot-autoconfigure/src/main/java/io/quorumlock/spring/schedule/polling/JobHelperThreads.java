@@ -4,11 +4,11 @@ import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
 /** The threads that the library starts for jobs, such as those that run items. */
-public final class JobThreads {
+public final class JobHelperThreads {
 
 	private static final ThreadLocal<@Nullable Boolean> IS_JOB_THREAD = new ThreadLocal<>();
 
-	private JobThreads() {
+	private JobHelperThreads() {
 	}
 
 	public static void start(TimeSource time, Runnable work) {

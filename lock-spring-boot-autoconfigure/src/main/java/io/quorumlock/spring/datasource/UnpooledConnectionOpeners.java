@@ -22,7 +22,7 @@ import org.springframework.util.StringUtils;
  * Lets a pool open a physical connection with its own code, and thus with its own driver
  * properties and its current credentials. The connection is not added to the pool.
  */
-final class PoolOpeners {
+final class UnpooledConnectionOpeners {
 
 	static final String HIKARI = "com.zaxxer.hikari.HikariDataSource";
 
@@ -30,8 +30,8 @@ final class PoolOpeners {
 
 	static final String C3P0 = "com.mchange.v2.c3p0.impl.AbstractPoolBackedDataSource";
 
-	private static final Map<String, Function<PoolOpeners, PhysicalConnectionOpener>> POOLS = Map.of(HIKARI,
-			(pool) -> pool::hikari, TOMCAT, (pool) -> pool::tomcat, "org.apache.commons.dbcp2.BasicDataSource",
+	private static final Map<String, Function<UnpooledConnectionOpeners, PhysicalConnectionOpener>> POOLS = Map.of(
+			HIKARI, (pool) -> pool::hikari, TOMCAT, (pool) -> pool::tomcat, "org.apache.commons.dbcp2.BasicDataSource",
 			(pool) -> pool::dbcp2, C3P0, (pool) -> pool::c3p0, "com.alibaba.druid.pool.DruidDataSource",
 			(pool) -> pool::druid);
 
@@ -52,7 +52,7 @@ final class PoolOpeners {
 	 */
 	private volatile @Nullable ReflectiveObject factory;
 
-	private PoolOpeners(ReflectiveObject pool) {
+	private UnpooledConnectionOpeners(ReflectiveObject pool) {
 		this.pool = pool;
 	}
 
@@ -61,7 +61,7 @@ final class PoolOpeners {
 	}
 
 	static PhysicalConnectionOpener of(String type, ReflectiveObject pool) {
-		return Objects.requireNonNull(POOLS.get(type)).apply(new PoolOpeners(pool));
+		return Objects.requireNonNull(POOLS.get(type)).apply(new UnpooledConnectionOpeners(pool));
 	}
 
 	private Connection hikari() throws SQLException {

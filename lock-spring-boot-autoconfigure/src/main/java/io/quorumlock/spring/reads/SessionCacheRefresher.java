@@ -48,9 +48,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * side anyway. A reader of a read-write lock is refreshed, because it must see what the
  * last writer has written. Thread-safe.
  */
-public final class StaleReadGuard {
+public final class SessionCacheRefresher {
 
-	private static final Logger logger = LoggerFactory.getLogger(StaleReadGuard.class);
+	private static final Logger logger = LoggerFactory.getLogger(SessionCacheRefresher.class);
 
 	private static final String LOCK_FIRST = "Take the lock before the transaction begins, with all its keys";
 
@@ -77,7 +77,7 @@ public final class StaleReadGuard {
 	 * Creates the guard for all threads.
 	 * @param attributes tells which methods are transactional, if the application has any
 	 */
-	public StaleReadGuard(List<SessionCache> caches, @Nullable TransactionAttributeSource attributes) {
+	public SessionCacheRefresher(List<SessionCache> caches, @Nullable TransactionAttributeSource attributes) {
 		this.caches = caches;
 		this.attributes = attributes;
 	}
@@ -224,7 +224,7 @@ public final class StaleReadGuard {
 		private final Supplier<String> name;
 
 		/** The call without a transaction within which this one runs. */
-		private final @Nullable Call outer = StaleReadGuard.this.outsideTransaction.get();
+		private final @Nullable Call outer = SessionCacheRefresher.this.outsideTransaction.get();
 
 		private final List<Runnable> checks = new ArrayList<>();
 
@@ -281,7 +281,7 @@ public final class StaleReadGuard {
 			String message = this.name.get()
 					+ " may work on data that was read before its lock, and lose updates, because " + reason + ". "
 					+ remedy + ". You can ignore this warning if the method uses none of that data";
-			StaleReadGuard.this.warnOnce.about(message).log(message);
+			SessionCacheRefresher.this.warnOnce.about(message).log(message);
 		}
 
 		@Override

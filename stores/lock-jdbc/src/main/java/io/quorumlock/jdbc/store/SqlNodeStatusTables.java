@@ -9,8 +9,8 @@ import io.quorumlock.node.set.RegisteredLockManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link StatusTables} in SQL, for a connection that does not take part in the roll
- * call.
+ * The {@link NodeStatusTables} in SQL, for a connection that does not take part in the
+ * roll call.
  * <p>
  * The metadata is a row of {@code lock_session} whose id no session has. In that id,
  * "notes" stands for the node metadata. It never expires, so no version removes it, and
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * also changes that row. An instance that tells a long time therefore either finds that
  * time held, or conflicts with a concurrent fall.
  */
-class SqlStatusTables implements StatusTables {
+class SqlNodeStatusTables implements NodeStatusTables {
 
 	static final String METADATA = "'@notes'";
 
@@ -66,7 +66,7 @@ class SqlStatusTables implements StatusTables {
 	/** Whether the connection can use the table of instances. */
 	boolean hasInstances;
 
-	SqlStatusTables(SqlLeaseTables tables, LeaseStatements sql) {
+	SqlNodeStatusTables(SqlLeaseTables tables, LeaseStatements sql) {
 		this.tables = tables;
 		this.runner = tables.runner;
 		this.read = sql.readWith(METADATA_COLUMNS, METADATA_JOIN);

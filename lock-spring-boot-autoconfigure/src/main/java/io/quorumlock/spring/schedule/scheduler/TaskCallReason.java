@@ -1,7 +1,7 @@
 package io.quorumlock.spring.schedule.scheduler;
 
 /** Why the scheduler calls a task. */
-public enum CallReason {
+public enum TaskCallReason {
 
 	/** The task's own schedule has fired, as it does on every instance. */
 	TICK,

@@ -28,9 +28,9 @@ import org.slf4j.LoggerFactory;
  * because Hibernate may not have created them. The questions go past Hibernate, which
  * would log each one that fails. Thread-safe.
  */
-final class TableMetadata {
+final class EntityTableInspector {
 
-	private static final Logger logger = LoggerFactory.getLogger(TableMetadata.class);
+	private static final Logger logger = LoggerFactory.getLogger(EntityTableInspector.class);
 
 	private final Map<SelectableMapping, ColumnRounding> columns = new ConcurrentHashMap<>();
 
@@ -51,8 +51,8 @@ final class TableMetadata {
 		type.getIdentifierMapping().forEachSelectable((i, column) -> mapped.add(column));
 		type.forEachAttributeMapping((attribute) -> attribute.forEachSelectable((i, column) -> mapped.add(column)));
 		return mapped.stream()
-			.filter(TableMetadata::isPlain)
-			.collect(Collectors.groupingBy(TableMetadata::table))
+			.filter(EntityTableInspector::isPlain)
+			.collect(Collectors.groupingBy(EntityTableInspector::table))
 			.entrySet()
 			.stream()
 			.allMatch((each) -> ask(session, each.getKey(), each.getValue()) != null);

@@ -17,13 +17,13 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  * by {@link LockDataSource}, as the single {@code DataSource}, or as the single R2DBC
  * database of an application without a {@code DataSource}.
  */
-class OnLockDataSource extends AnyNestedCondition {
+class OnSingleLockDatabase extends AnyNestedCondition {
 
 	static final String BUILDER = "org.springframework.boot.jdbc.DataSourceBuilder";
 
 	static final String SPRING_JDBC = "org.springframework.jdbc.datasource.SimpleDriverDataSource";
 
-	OnLockDataSource() {
+	OnSingleLockDatabase() {
 		super(ConfigurationPhase.REGISTER_BEAN);
 	}
 
