@@ -3,9 +3,9 @@ package io.quorumlock;
 import java.util.Locale;
 
 /**
- * The reason why a node (the database or a Redis server) is quarantined. A node that may
- * have lost data no longer knows which locks are held. It therefore grants no new locks
- * until the longest lease time has passed.
+ * The reason why a node (one server of the store) is quarantined. A node that may have
+ * lost data no longer knows which locks are held. It therefore grants no new locks until
+ * the longest lease time has passed.
  *
  * @since 0.3
  */

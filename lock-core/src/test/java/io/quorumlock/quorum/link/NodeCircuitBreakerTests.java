@@ -2,6 +2,7 @@ package io.quorumlock.quorum.link;
 
 import java.time.Duration;
 
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,7 +20,7 @@ class NodeCircuitBreakerTests {
 			"++++++++--, CLOSED", "++++++++---, OPEN", "------+, CLOSED", "------r, CLOSED", "+++r---, CLOSED" })
 	void opensWhenHalfOfTheLastSixCallsHaveFailed(String calls, String state) {
 		NodeCircuitBreaker breaker = new NodeCircuitBreaker("a",
-				LinkSettings.withTimeouts(Duration.ofHours(1), Duration.ofHours(1), Duration.ZERO), Ticker.system());
+				LinkSettings.withTimeouts(TestTimeouts.LIMIT, TestTimeouts.LIMIT, Duration.ZERO), Ticker.system());
 		for (int i = 0; i < calls.length(); i++) {
 			switch (calls.charAt(i)) {
 				case '+' -> breaker.succeeded(1);

@@ -181,7 +181,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 						+ "If only the creation needs the lock, call that method from the @Bean method",
 						InvalidAnnotation.describe(type, method), method.getReturnType().getSimpleName());
 		}
-		if (JobDefinitionReader.isAsync(type, method)) {
+		if (JobDefinitionReader.isScheduledAndAsync(type, method)) {
 			logger.atWarn()
 				.addKeyValue("bean", bean)
 				.log("Bean '{}': {} is @Scheduled and @Async, so it runs on every instance, one after the other. "

@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the database about its tables. The mapping does not tell what they are like,
- * because Hibernate may not have created them. The questions go past Hibernate, which
- * would log each one that fails. Thread-safe.
+ * Asks the database about the tables of the application's entities. The mapping does not
+ * tell what they are like, because Hibernate may not have created them. The questions go
+ * past Hibernate, which would log each one that fails. Thread-safe.
  */
 final class EntityTableInspector {
 

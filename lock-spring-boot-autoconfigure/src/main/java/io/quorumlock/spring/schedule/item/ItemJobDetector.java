@@ -235,7 +235,8 @@ public final class ItemJobDetector {
 	private Optional<ItemJob> add(BeanMethod call, Class<?> type) {
 		Method method = call.method();
 		boolean isShared = this.jobs.keySet().stream().anyMatch((other) -> other.method().equals(method));
-		if (isShared || !this.beans.containsSingleton(call.bean()) || JobDefinitionReader.isAsync(type, method)) {
+		if (isShared || !this.beans.containsSingleton(call.bean())
+				|| JobDefinitionReader.isScheduledAndAsync(type, method)) {
 			throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(type, method,
 					"it calls forEach(), but is @Async or does not belong to exactly one singleton",
 					"Remove @Async, as forEach() returns at once, and give each bean a scheduled method of its own")));

@@ -3,7 +3,7 @@ package io.quorumlock.spring.schedule.polling;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
-/** The threads that the library starts for jobs, such as those that run items. */
+/** The threads that the library starts beside Spring's scheduler, mainly to run items. */
 public final class JobHelperThreads {
 
 	private static final ThreadLocal<@Nullable Boolean> IS_JOB_THREAD = new ThreadLocal<>();

@@ -51,7 +51,7 @@ public final class JobDefinitionReader {
 	 * thread where the scheduler's call cannot be told from other calls. It is therefore
 	 * not a job, and runs on every instance.
 	 */
-	public static boolean isAsync(Class<?> type, Method method) {
+	public static boolean isScheduledAndAsync(Class<?> type, Method method) {
 		return !TaskOwners.annotations(method).isEmpty()
 				&& (isPresent(method, Async.class) || isPresent(type, Async.class));
 	}
@@ -67,7 +67,7 @@ public final class JobDefinitionReader {
 	 */
 	public @Nullable JobDefinition read(Class<?> type, Method method, OnMissed onMissed,
 			Consumer<InvalidAnnotation> mistakes) {
-		if (isAsync(type, method)) {
+		if (isScheduledAndAsync(type, method)) {
 			return null;
 		}
 		Set<Scheduled> annotations = TaskOwners.annotations(method);
