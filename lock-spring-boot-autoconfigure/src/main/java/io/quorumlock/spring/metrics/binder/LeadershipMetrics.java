@@ -10,10 +10,12 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToIntFunction;
 
+import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
+import io.micrometer.core.instrument.Timer;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.election.LeaderElection;
@@ -101,15 +103,18 @@ public final class LeadershipMetrics {
 	}
 
 	private void transition(String role, String transition, Enum<?> cause) {
-		Tags tags = tags(role).and(Tag.TRANSITION.asString(), transition, Tag.CAUSE.asString(),
-				LockMeters.value(cause));
-		this.registry.counter(LockMeters.LEADER_TRANSITIONS.getName(), tags).increment();
+		Counter.builder(LockMeters.LEADER_TRANSITIONS.getName())
+			.tags(tags(role).and(Tag.TRANSITION.asString(), transition)
+				.and(Tag.CAUSE.asString(), LockMeters.value(cause)))
+			.register(this.registry)
+			.increment();
 	}
 
 	private void record(LockMeters meter, String role, @Nullable Instant from, Instant to) {
 		if (from != null) {
 			Duration time = Duration.between(from, to);
-			this.registry.timer(meter.getName(), tags(role)).record(time.isNegative() ? Duration.ZERO : time);
+			Timer timer = Timer.builder(meter.getName()).tags(tags(role)).register(this.registry);
+			timer.record(time.isNegative() ? Duration.ZERO : time);
 		}
 	}
 

@@ -23,6 +23,8 @@ import io.quorumlock.spring.metrics.LockMeters.Tag;
  */
 final class LeaseMeters {
 
+	private static final String OUTCOME = Tag.OUTCOME.asString();
+
 	private final MeterRegistry registry;
 
 	private final String name;
@@ -117,7 +119,10 @@ final class LeaseMeters {
 	}
 
 	private Timer timer(LockMeters meter, String outcome) {
-		return this.registry.timer(meter.getName(), Tag.NAME.asString(), this.name, Tag.OUTCOME.asString(), outcome);
+		return Timer.builder(meter.getName())
+			.tag(Tag.NAME.asString(), this.name)
+			.tag(OUTCOME, outcome)
+			.register(this.registry);
 	}
 
 	private Counter counter(LockMeters meter, Tag tag, String value) {

@@ -77,20 +77,23 @@ final class NodeMeters {
 	}
 
 	private Counter renewals(String node, String outcome) {
-		return this.registry.counter(LockMeters.RENEWALS.getName(), tags(node).and(Tag.OUTCOME.asString(), outcome));
+		return Counter.builder(LockMeters.RENEWALS.getName())
+			.tags(tags(node).and(Tag.OUTCOME.asString(), outcome))
+			.register(this.registry);
 	}
 
 	private Counter quarantines(String node, QuarantineCause cause) {
-		return this.registry.counter(LockMeters.NODE_QUARANTINES.getName(),
-				tags(node).and(Tag.CAUSE.asString(), cause.code()));
+		return Counter.builder(LockMeters.NODE_QUARANTINES.getName())
+			.tags(tags(node).and(Tag.CAUSE.asString(), cause.code()))
+			.register(this.registry);
 	}
 
 	private Timer margin(String node) {
-		return this.registry.timer(LockMeters.RENEWAL_MARGIN.getName(), tags(node));
+		return Timer.builder(LockMeters.RENEWAL_MARGIN.getName()).tags(tags(node)).register(this.registry);
 	}
 
 	private Counter counter(LockMeters meter, String node) {
-		return this.registry.counter(meter.getName(), tags(node));
+		return Counter.builder(meter.getName()).tags(tags(node)).register(this.registry);
 	}
 
 	private void register(String node) {
