@@ -15,6 +15,7 @@ import jakarta.persistence.Entity;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import jakarta.persistence.Id;
+import org.hibernate.engine.spi.SessionImplementor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -32,6 +33,7 @@ import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -122,6 +124,28 @@ class ChangedHibernateTests {
 			sellAfter("update stock set sold = 10");
 			assertThat(sold()).isEqualTo(11);
 		})).isEmpty();
+	}
+
+	@Test
+	void sessionThatIsRefreshedOftenGetsOnlyOneGuard() {
+		warningsOf(() -> {
+			try (EntityManager view = this.factory.createEntityManager()) {
+				TransactionSynchronizationManager.bindResource(this.factory, new EntityManagerHolder(view));
+				Stock stock = stock();
+				for (int i = 0; i < 3; i++) {
+					this.other.update("update stock set sold = sold + 10");
+					this.service.locked(this::stock);
+				}
+				assertThat(stock.sold).isEqualTo(30);
+				Object events = view.unwrap(SessionImplementor.class).getEventListenerManager();
+				assertThat((Object[]) ReflectionTestUtils.getField(events, "listeners"))
+					.filteredOn((listener) -> listener.getClass().getName().startsWith(JPA))
+					.hasSize(1);
+			}
+			finally {
+				TransactionSynchronizationManager.unbindResource(this.factory);
+			}
+		});
 	}
 
 	private void sellAfter(String otherUpdate) {

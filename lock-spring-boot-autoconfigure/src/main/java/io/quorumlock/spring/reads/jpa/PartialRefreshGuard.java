@@ -19,6 +19,9 @@ final class PartialRefreshGuard implements SessionEventListener, TransactionSync
 
 	private final SessionImplementor session;
 
+	private boolean listens;
+
+	/** Whether the present refresh has changed anything. */
 	private boolean changed;
 
 	private @Nullable RuntimeException refusal;
@@ -27,12 +30,17 @@ final class PartialRefreshGuard implements SessionEventListener, TransactionSync
 		this.session = session;
 	}
 
+	void beginRefresh() {
+		this.changed = false;
+	}
+
 	/** Announces a change to the session or to one of its entities. */
 	void beforeChange() {
-		if (!this.changed) {
+		if (!this.listens) {
 			this.session.addEventListeners(this);
-			this.changed = true;
+			this.listens = true;
 		}
+		this.changed = true;
 	}
 
 	/** Ends the refresh, and throws if it has changed anything. */

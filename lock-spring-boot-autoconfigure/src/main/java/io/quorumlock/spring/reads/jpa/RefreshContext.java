@@ -40,7 +40,7 @@ record RefreshContext(SessionImplementor session, SessionHistory history, Entity
 
 	RefreshContext(SessionImplementor session, EntityColumnReader rows, SessionCache.Findings findings) {
 		this(session, SessionHistory.of(session), rows, findings, new HashMap<>(), new HashSet<>(),
-				new PartialRefreshGuard(session));
+				SessionHistory.of(session).guardForNextRefresh());
 	}
 
 	PersistenceContext context() {
