@@ -20,7 +20,7 @@ public final class AnnotatedMethodPointcut extends StaticMethodMatcherPointcut {
 
 	public AnnotatedMethodPointcut(Class<? extends Annotation> annotationType, boolean classProxies) {
 		this.annotationType = annotationType;
-		setClassFilter((type) -> AnnotatedTypes.mayHave(type, annotationType) && !(classProxies && isFinalClass(type)));
+		setClassFilter((type) -> AnnotatedTypes.mayBeAnnotated(type) && !(classProxies && isFinalClass(type)));
 	}
 
 	@Override

@@ -30,7 +30,7 @@ public final class AnnotatedMethods {
 	 */
 	public static Set<Method> of(Class<?> type, Class<? extends Annotation> annotationType) {
 		Set<Method> methods = new LinkedHashSet<>();
-		if (AnnotatedTypes.mayHave(type, annotationType)) {
+		if (AnnotatedTypes.mayBeAnnotated(type)) {
 			ReflectionUtils.doWithMethods(type, (method) -> {
 				Method specific = mostSpecific(method, type);
 				if (AnnotationLookup.isPresent(annotationType, type, specific)) {

@@ -3,6 +3,8 @@ package io.quorumlock.spring.method;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.LeaderOnly;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -17,15 +19,15 @@ class AnnotatedTypesTests {
 
 	@ParameterizedTest
 	@ValueSource(classes = { Private.class, Subclass.class, Repeated.class, Composed.class, OnType.class,
-			Implementation.class })
+			Implementation.class, Locked.class, Led.class })
 	void annotationIsFoundWhereverSpringWouldFindIt(Class<?> type) {
-		assertThat(AnnotatedTypes.mayHave(type, Scheduled.class)).isTrue();
+		assertThat(AnnotatedTypes.mayBeAnnotated(type)).isTrue();
 	}
 
 	@ParameterizedTest
 	@ValueSource(classes = { Unrelated.class, String.class, int.class })
 	void otherClassesAreRuledOut(Class<?> type) {
-		assertThat(AnnotatedTypes.mayHave(type, Scheduled.class)).isFalse();
+		assertThat(AnnotatedTypes.mayBeAnnotated(type)).isFalse();
 	}
 
 	static class Private {
@@ -86,6 +88,19 @@ class AnnotatedTypesTests {
 		@Override
 		public void run() {
 		}
+
+	}
+
+	static class Locked {
+
+		@DistributedLock("orders")
+		void run() {
+		}
+
+	}
+
+	@LeaderOnly
+	static class Led {
 
 	}
 

@@ -150,18 +150,20 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 		if (bean instanceof AopInfrastructureBean || !BootVersion.isScheduling(this.beans)) {
 			return List.of();
 		}
-		Set<Method> scheduled = this.methods.computeIfAbsent(AopProxyUtils.ultimateTargetClass(bean),
-				TaskOwners::scheduledMethods);
-		if (scheduled.isEmpty()) {
+		Class<?> type = AopProxyUtils.ultimateTargetClass(bean);
+		if (!AnnotatedTypes.mayBeAnnotated(type)) {
 			return List.of();
 		}
 		String original = ScopedProxyUtils.isScopedTarget(name) ? ScopedProxyUtils.getOriginalBeanName(name) : name;
-		return scheduled.stream().map((method) -> new TaskOwner(original, bean, method)).toList();
+		return this.methods.computeIfAbsent(type, TaskOwners::scheduledMethods)
+			.stream()
+			.map((method) -> new TaskOwner(original, bean, method))
+			.toList();
 	}
 
 	/** Returns the methods of a class that Spring schedules. */
 	public static Set<Method> scheduledMethods(Class<?> type) {
-		return AnnotatedTypes.mayHave(type, Scheduled.class) ? MethodIntrospector.selectMethods(type,
+		return AnnotatedTypes.mayBeAnnotated(type) ? MethodIntrospector.selectMethods(type,
 				(ReflectionUtils.MethodFilter) (method) -> !annotations(method).isEmpty()) : Set.of();
 	}
 
