@@ -93,8 +93,7 @@ public final class AnnotatedBeans {
 			}
 			catch (RuntimeException | LinkageError ex) {
 				// No advice is applied to such a class. Spring reports a broken class
-				// when
-				// it creates the bean.
+				// when it creates the bean.
 				logger.debug("Cannot read the methods of {}, so they are not checked", type, ex);
 			}
 		}
