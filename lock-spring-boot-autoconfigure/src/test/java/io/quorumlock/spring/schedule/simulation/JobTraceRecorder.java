@@ -17,6 +17,9 @@ import org.junit.jupiter.api.Test;
  * Writes the traces of random histories into the directory {@code -Dtraces}. Run it
  * before and after a refactoring, and compare the directories. Each trace ends with a
  * checksum of all operations that were sent to the store, and of their times.
+ * <p>
+ * A few histories with an outage have two variants, because each JVM chooses the order of
+ * its immutable sets at random. If only such histories differ, record them in a new JVM.
  */
 @OpenEnded
 class JobTraceRecorder {
