@@ -19,8 +19,9 @@ class NodeCircuitBreakerTests {
 	@CsvSource({ "++++++++, CLOSED", "-----, CLOSED", "------, OPEN", "++---, CLOSED", "+++---, OPEN",
 			"++++++++--, CLOSED", "++++++++---, OPEN", "------+, CLOSED", "------r, CLOSED", "+++r---, CLOSED" })
 	void opensWhenHalfOfTheLastSixCallsHaveFailed(String calls, String state) {
-		NodeCircuitBreaker breaker = new NodeCircuitBreaker("a",
-				LinkSettings.withTimeouts(TestTimeouts.LIMIT, TestTimeouts.LIMIT, Duration.ZERO), Ticker.system());
+		// Holds at any speed: the breaker does not use these timeouts
+		LinkSettings settings = LinkSettings.withTimeouts(TestTimeouts.LIMIT, TestTimeouts.LIMIT, Duration.ZERO);
+		NodeCircuitBreaker breaker = new NodeCircuitBreaker("a", settings, Ticker.system());
 		for (int i = 0; i < calls.length(); i++) {
 			switch (calls.charAt(i)) {
 				case '+' -> breaker.succeeded(1);
