@@ -45,7 +45,7 @@ class LockEventLoopTests {
 						(batch) -> stack.complete(StackWalker.getInstance()
 							.walk((frames) -> frames.map(StackWalker.StackFrame::getClassName)
 								.collect(Collectors.joining("\n"))))));
-			assertThat(stack.join()).contains("io.lettuce.core.protocol.LeadershipCommandHandler");
+			assertThat(stack.join()).contains("io.lettuce.core.protocol.CommandHandler");
 		}
 	}
 
