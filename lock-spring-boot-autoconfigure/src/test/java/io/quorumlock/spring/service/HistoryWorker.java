@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.quorumlock.FencingToken;
@@ -18,10 +19,11 @@ import io.quorumlock.LockAccess;
 import io.quorumlock.LockException;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
-import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.service.Event.Kind;
 import io.quorumlock.testkit.junit.RealTime;
+
+import org.springframework.util.ClassUtils;
 
 /**
  * The program of an instance. It uses locks and roles through the public API, and prints
@@ -71,9 +73,8 @@ final class HistoryWorker {
 
 	private void run(Duration leaseTime) {
 		report(System.nanoTime(), Kind.STARTED, "-", 0, 0);
-		QuorumLeaderElection election = new QuorumLeaderElection(this.locks, (role) -> RoleSettings.defaults(),
-				(event) -> {
-				});
+		QuorumLeaderElection election = new QuorumLeaderElection(this.locks, defaultRoleSettings(), (event) -> {
+		});
 		repeat(() -> call(Event.HOT, 100, 2));
 		repeat(() -> call(Event.LONG, leaseTime.toMillis() * 3 / 2, 200));
 		repeat(() -> call(Event.OWN_LOCK + this.name, 0, 250));
@@ -102,6 +103,20 @@ final class HistoryWorker {
 		this.threads.forEach(Thread::interrupt);
 		election.stop().toCompletableFuture().join();
 		this.locks.close();
+	}
+
+	/** The releases have the internal class of these settings in another package. */
+	@SuppressWarnings("unchecked")
+	private static <S> Function<String, S> defaultRoleSettings() {
+		String released = "io.quorumlock.election.RoleSettings";
+		String name = ClassUtils.isPresent(released, null) ? released : "io.quorumlock.election.term.RoleSettings";
+		try {
+			S settings = (S) Class.forName(name).getMethod("defaults").invoke(null);
+			return (role) -> settings;
+		}
+		catch (ReflectiveOperationException ex) {
+			throw new IllegalStateException(ex);
+		}
 	}
 
 	private static boolean hasReadWriteLocks() {

@@ -21,7 +21,7 @@ record Plan(StoreKind store, Duration leaseTime, Duration restartGuard, List<Ste
 	/** Short enough for faults to outlast it, and well above the time of a roll call. */
 	private static final Duration SEEDED_LEASE_TIME = Duration.ofSeconds(8);
 
-	private static final int READER_SLOTS = 3;
+	private static final int SEATS = 3;
 
 	/** Reads steps such as {@code "START 0, MEASURE, WAIT 500"}, with default times. */
 	static Plan of(StoreKind store, String steps) {
@@ -40,7 +40,7 @@ record Plan(StoreKind store, Duration leaseTime, Duration restartGuard, List<Ste
 		// The first numbers of neighboring seeds are alike
 		Random random = new Random(seed * 0x9E3779B97F4A7C15L);
 		List<Step> steps = new ArrayList<>();
-		IntStream.range(0, READER_SLOTS).forEach((readerSlot) -> steps.add(new Step(Action.START, readerSlot)));
+		IntStream.range(0, SEATS).forEach((seat) -> steps.add(new Step(Action.START, seat)));
 		steps.add(new Step(Action.MEASURE, 0));
 		List<Action> storeFaults = new ArrayList<>();
 		while (waitingMillis(steps) < length.toMillis()) {
@@ -65,28 +65,28 @@ record Plan(StoreKind store, Duration leaseTime, Duration restartGuard, List<Ste
 	}
 
 	private static void hitInstance(StoreKind store, Random random, List<Step> steps, List<Step> afterwards) {
-		int readerSlot = random.nextInt(READER_SLOTS);
+		int seat = random.nextInt(SEATS);
 		int choice = random.nextInt(store.hasProxies() ? 8 : 5);
 		switch (choice) {
 			case 0, 1 -> {
-				steps.add(new Step((choice == 0) ? Action.KILL : Action.STOP, readerSlot));
-				afterwards.add(new Step(Action.START, readerSlot));
+				steps.add(new Step((choice == 0) ? Action.KILL : Action.STOP, seat));
+				afterwards.add(new Step(Action.START, seat));
 			}
 			case 2 -> {
-				steps.add(new Step(Action.START, READER_SLOTS));
-				afterwards.add(new Step(random.nextBoolean() ? Action.KILL : Action.STOP, READER_SLOTS));
+				steps.add(new Step(Action.START, SEATS));
+				afterwards.add(new Step(random.nextBoolean() ? Action.KILL : Action.STOP, SEATS));
 			}
 			case 3 -> {
 				// One instance is left alone
-				for (int other : List.of(readerSlot, (readerSlot + 1) % READER_SLOTS)) {
+				for (int other : List.of(seat, (seat + 1) % SEATS)) {
 					steps.add(new Step(random.nextBoolean() ? Action.KILL : Action.STOP, other));
 					afterwards.add(new Step(Action.START, other));
 				}
 			}
-			case 4 -> steps.add(new Step(Action.PAUSE, readerSlot));
+			case 4 -> steps.add(new Step(Action.PAUSE, seat));
 			default -> {
 				List<Action> faults = List.copyOf(Action.NETWORK_FAULTS);
-				steps.add(new Step(faults.get(random.nextInt(faults.size())), readerSlot));
+				steps.add(new Step(faults.get(random.nextInt(faults.size())), seat));
 			}
 		}
 	}

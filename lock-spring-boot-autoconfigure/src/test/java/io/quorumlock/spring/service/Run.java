@@ -43,7 +43,7 @@ final class Run {
 
 	private final Queue<Event> events = new ConcurrentLinkedQueue<>();
 
-	private final Map<Integer, WorkerJvm> readerSlots = new TreeMap<>();
+	private final Map<Integer, WorkerJvm> seats = new TreeMap<>();
 
 	private final List<Runnable> remedies = new ArrayList<>();
 
@@ -124,7 +124,7 @@ final class Run {
 			try {
 				for (Step step : this.plan.steps()) {
 					if (step.action() != Action.START) {
-						this.readerSlots.values().forEach(WorkerJvm::awaitStart);
+						this.seats.values().forEach(WorkerJvm::awaitStart);
 					}
 					steps.awaitAdvanceInterruptibly(steps.arrive());
 					take(step, servers);
@@ -135,7 +135,7 @@ final class Run {
 				awaitReadersAndWriters(measuredUntil);
 			}
 			finally {
-				this.readerSlots.values().forEach(WorkerJvm::close);
+				this.seats.values().forEach(WorkerJvm::close);
 				Files.writeString(this.folder.resolve("plan.txt"), this.plan + "\n");
 				Files.write(this.folder.resolve("events.txt"), this.events.stream().map(Event::toLine).toList());
 			}
@@ -167,11 +167,11 @@ final class Run {
 				String version = this.versions.get(number % this.versions.size());
 				WorkerJvm instance = new WorkerJvm("i" + this.starts++ + "-" + version, classPath(version), this.plan,
 						servers.addresses(), this.events, this.folder);
-				this.readerSlots.put(number, instance);
+				this.seats.put(number, instance);
 			}
 			case STOP, KILL -> {
-				this.readerSlots.get(number).end(action);
-				this.readerSlots.remove(number);
+				this.seats.get(number).end(action);
+				this.seats.remove(number);
 			}
 			case WAIT -> Thread.sleep(number);
 			case GRANTS -> Await.sparinglyUntil("the common lock was granted " + number + " times, see " + this.folder,
@@ -184,8 +184,8 @@ final class Run {
 			}
 			case COUNT -> this.measuredFrom = System.nanoTime();
 			case HEAL -> heal();
-			default -> this.remedies.add(action.disturbsInstance() ? this.readerSlots.get(number).strike(action)
-					: servers.strike(action, number));
+			default -> this.remedies.add(
+					action.disturbsInstance() ? this.seats.get(number).strike(action) : servers.strike(action, number));
 		}
 	}
 
@@ -196,14 +196,14 @@ final class Run {
 
 	private void awaitService() {
 		long now = System.nanoTime();
-		this.readerSlots.values().forEach((instance) -> instance.awaitLockAfter(now));
+		this.seats.values().forEach((instance) -> instance.awaitLockAfter(now));
 		Await.sparinglyUntil("there is a leader, see " + this.folder,
-				() -> this.readerSlots.values().stream().anyMatch((instance) -> instance.hasLedAfter(now)));
+				() -> this.seats.values().stream().anyMatch((instance) -> instance.hasLedAfter(now)));
 	}
 
 	/** Waits until each instance that has read-write locks has read and written again. */
 	private void awaitReadersAndWriters(long time) {
-		for (WorkerJvm instance : this.readerSlots.values()) {
+		for (WorkerJvm instance : this.seats.values()) {
 			if (instance.name().endsWith(PRESENT)) {
 				for (String side : List.of(Event.READING + 0, Event.WRITING)) {
 					Await.sparinglyUntil(instance.name() + " is granted '" + side + "', see " + this.folder,
