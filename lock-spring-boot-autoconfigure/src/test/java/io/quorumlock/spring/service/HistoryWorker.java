@@ -3,6 +3,10 @@ package io.quorumlock.spring.service;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandleProxies;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -73,8 +77,7 @@ final class HistoryWorker {
 
 	private void run(Duration leaseTime) {
 		report(System.nanoTime(), Kind.STARTED, "-", 0, 0);
-		QuorumLeaderElection election = new QuorumLeaderElection(this.locks, defaultRoleSettings(), (event) -> {
-		});
+		QuorumLeaderElection election = election();
 		repeat(() -> call(Event.HOT, 100, 2));
 		repeat(() -> call(Event.LONG, leaseTime.toMillis() * 3 / 2, 200));
 		repeat(() -> call(Event.OWN_LOCK + this.name, 0, 250));
@@ -105,14 +108,20 @@ final class HistoryWorker {
 		this.locks.close();
 	}
 
-	/** The releases have the internal class of these settings in another package. */
-	@SuppressWarnings("unchecked")
-	private static <S> Function<String, S> defaultRoleSettings() {
-		String released = "io.quorumlock.election.RoleSettings";
-		String name = ClassUtils.isPresent(released, null) ? released : "io.quorumlock.election.term.RoleSettings";
+	/**
+	 * Creates the election by reflection, because the releases have the internal types of
+	 * its constructor in another package.
+	 */
+	private QuorumLeaderElection election() {
+		String released = "io.quorumlock.election.";
+		String prefix = ClassUtils.isPresent(released + "RoleSettings", null) ? released : released + "term.";
 		try {
-			S settings = (S) Class.forName(name).getMethod("defaults").invoke(null);
-			return (role) -> settings;
+			Object settings = Class.forName(prefix + "RoleSettings").getMethod("defaults").invoke(null);
+			Function<String, Object> settingsOfRole = (role) -> settings;
+			Class<?> listener = Class.forName(prefix + "LeadershipListener");
+			MethodHandle ignore = MethodHandles.empty(MethodType.methodType(void.class, Object.class));
+			return QuorumLeaderElection.class.getConstructor(QuorumLockManager.class, Function.class, listener)
+				.newInstance(this.locks, settingsOfRole, MethodHandleProxies.asInterfaceInstance(listener, ignore));
 		}
 		catch (ReflectiveOperationException ex) {
 			throw new IllegalStateException(ex);
