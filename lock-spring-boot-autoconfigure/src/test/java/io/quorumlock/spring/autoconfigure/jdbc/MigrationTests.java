@@ -1,9 +1,9 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.Connection;
-import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -11,8 +11,6 @@ import javax.sql.DataSource;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
-import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.PostgresDatabase;
@@ -37,6 +35,7 @@ import org.springframework.boot.jdbc.autoconfigure.JdbcTemplateAutoConfiguration
 import org.springframework.boot.liquibase.autoconfigure.LiquibaseAutoConfiguration;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.io.ClassPathResource;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.orm.jpa.LocalContainerEntityManagerFactoryBean;
@@ -165,10 +164,11 @@ class MigrationTests {
 				: new DriverManagerDataSource(url);
 	}
 
-	private static String script(String url) throws SQLException {
-		try (Connection connection = dataSource(url).getConnection()) {
-			return Schema.script(Dialect.of(connection), "lock_");
-		}
+	/** Returns the script that the manual tells users to copy. */
+	private static String script(String url) throws IOException {
+		String database = url.split(":", -1)[1].replace("mariadb", "mysql");
+		return new ClassPathResource("io/quorumlock/jdbc/tables-" + database + ".sql")
+			.getContentAsString(StandardCharsets.UTF_8);
 	}
 
 	/** The URL of a new database on the same server. */
