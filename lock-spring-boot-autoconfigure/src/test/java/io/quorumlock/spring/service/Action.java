@@ -68,6 +68,11 @@ enum Action {
 		return this == PAUSE || NETWORK_FAULTS.contains(this);
 	}
 
+	/** Returns whether a server is down until the next {@link #HEAL}. */
+	boolean stopsServer() {
+		return EnumSet.range(CRASH, LOSE_TAIL).contains(this);
+	}
+
 	boolean mayLoseData() {
 		return EnumSet.range(CRASH, FAILOVER).contains(this);
 	}

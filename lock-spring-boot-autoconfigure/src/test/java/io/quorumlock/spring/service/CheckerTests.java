@@ -1,6 +1,7 @@
 package io.quorumlock.spring.service;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -47,7 +48,8 @@ class CheckerTests {
 				0 a STARTED - 0 0; 0 a FAILED hot 0 0; 2 a GRANTED lock-of-a 1 0; 3 a HELD leader 1 0;
 				3 a GRANTED hot 1 0; 4 a FAILED hot 0 0; 4 a FAILED long 0 0; 5 a LOST leader 1 0;
 				5 b STARTED - 0 0; 6 b HELD lock-of-b 1 2; 7 b HELD role-of-b 1 0;
-				8 b GRANTED lock-of-b 2 0; 8 b HELD lock-of-b 2 29"""), SECOND, 10 * SECOND, Duration.ofSeconds(30));
+				8 b GRANTED lock-of-b 2 0; 8 b HELD lock-of-b 2 29"""), SECOND, 10 * SECOND, Duration.ofSeconds(30),
+				(time) -> true);
 		assertThat(service).isEqualTo(new Service(Map.of("a", 1L, "b", 0L), 1, 1, 1, Duration.ofSeconds(6),
 				Duration.ofSeconds(7), Duration.ofSeconds(3)));
 	}
@@ -57,7 +59,26 @@ class CheckerTests {
 	void evennessCountsOnlyUndisturbedInstances(String event, double expected) {
 		List<Event> events = events(
 				"0 a STARTED - 0 0; 0 b STARTED - 0 0;" + "2 a GRANTED hot 1 0;".repeat(20) + event);
-		assertThat(Service.of(events, SECOND, 3 * SECOND, Duration.ZERO).evenness()).isEqualTo(expected);
+		assertThat(Service.of(events, SECOND, 3 * SECOND, Duration.ZERO, (time) -> true).evenness())
+			.isEqualTo(expected);
+	}
+
+	/** The failover takes until second 3, and the guard is 30 seconds. */
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			SENTINEL,   FAILOVER, true,  48, 1
+			SENTINEL,   FAILOVER, true,  49, 0.5
+			SENTINEL,   FAILOVER, false, 48, 0.5
+			SENTINEL,   FLUSH,    true,  20, 0.5
+			POSTGRESQL, FAILOVER, true,  20, 0.5
+			""")
+	void olderVersionMayBeServedAloneOnlyWhileTheOthersAwaitTheDemotion(StoreKind store, Action fault, boolean isMixed,
+			int second, double expected) {
+		Allowance allowance = allowance(store, "START, START, MEASURE, " + fault + " 3000", isMixed);
+		List<Event> events = events("0 a STARTED - 0 0; 0 b STARTED - 0 0"
+				+ (";" + second + " a GRANTED hot 1 0; 60 a GRANTED hot 1 0; 60 b GRANTED hot 1 0").repeat(20));
+		assertThat(Service.of(events, SECOND, 60 * SECOND, Duration.ZERO, allowance::isFairAt).evenness())
+			.isEqualTo(expected);
 	}
 
 	@ParameterizedTest
@@ -78,28 +99,37 @@ class CheckerTests {
 		Service baseline = new Service(Map.of("a", 1L), 1, 2, 2, usual, usual, usual);
 		Service subject = new Service(Map.of("a", 1L), evenness, failed, lost, Duration.ofSeconds(withoutLock),
 				Duration.ofSeconds(withoutLeader), Duration.ofSeconds(warmUp));
-		Allowance allowance = new Allowance(Duration.ofSeconds(outage), Duration.ZERO, Duration.ZERO, 0);
+		Allowance allowance = new Allowance(Duration.ofSeconds(outage), Duration.ZERO, Duration.ZERO, 0, List.of());
 		assertThat(Comparison.worse(subject, baseline, allowance))
 			.containsExactlyElementsOf(Stream.ofNullable(expected).toList());
 	}
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			START 0, START 1, MEASURE, FLUSH                      | false |  0 |  0 |  0
-			START 0, START 1, MEASURE, FLUSH                      | true  | 30 | 30 |  0
-			START 0, MEASURE, FLUSH                               | false | 30 |  0 |  0
-			START 0, MEASURE, START 1, FLUSH                      | false | 30 |  0 |  0
-			START 0, MEASURE, START 1, WAIT 10000, FLUSH          | false |  0 |  0 |  0
-			START 0, START 1, MEASURE, FLUSH, WAIT 3000, FLUSH    | false | 30 |  0 |  0
-			START 0, START 1, MEASURE, FLUSH, WAIT 4000, FLUSH    | false |  0 |  0 |  0
-			START 0, MEASURE, FLUSH, WAIT 5000, FLUSH             | false | 35 |  0 |  0
-			START 0, MEASURE, KILL 0, START 0                     | false |  0 |  0 | 30
-			START 0, START 1, MEASURE, KILL 0, START 0            | false |  0 |  0 | 30
-			START 0, START 1, MEASURE, KILL 0, KILL 1, START 0    | false |  0 | 30 | 30
+			START, START, MEASURE, FLUSH                                  | false |  0 |  0 |  0
+			START, START, MEASURE, FLUSH                                  | true  | 30 | 30 |  0
+			START, MEASURE, FLUSH                                         | false | 30 |  0 |  0
+			START, MEASURE, START, FLUSH                                  | false | 30 |  0 |  0
+			START, MEASURE, START, WAIT 10000, FLUSH                      | false |  0 |  0 |  0
+			START, START, MEASURE, FLUSH, WAIT 3000, FLUSH                | false | 30 |  0 |  0
+			START, START, MEASURE, FLUSH, WAIT 4000, FLUSH                | false |  0 |  0 |  0
+			START, MEASURE, FLUSH, WAIT 5000, FLUSH                       | false | 35 |  0 |  0
+			START, MEASURE, KILL, START                                   | false |  0 |  0 | 30
+			START, START, MEASURE, KILL, START                            | false |  0 |  0 | 30
+			START, START, MEASURE, KILL, KILL, START                      | false |  0 | 30 | 30
+			START, MEASURE, START 9000, WAIT 9000, FLUSH                  | false | 30 |  0 |  0
+			START, MEASURE, START, WAIT 9000, FAILOVER 5000               | false | 30 |  0 |  0
+			START, MEASURE, FAILOVER 9000                                 | false | 30 |  0 |  0
+			START, MEASURE, FLUSH, WAIT 5000, FAILOVER 9000               | false | 44 |  0 |  0
+			START, MEASURE, FLUSH, WAIT 30000, FAILOVER 9000              | false | 60 |  0 |  0
+			START, MEASURE, CRASH, WAIT 9000, HEAL 2000                   | false | 30 |  0 |  0
+			START, MEASURE, CRASH, WAIT 9000, HEAL 2000, WAIT 1000, FLUSH | false | 31 |  0 |  0
+			START, MEASURE, FLUSH, WAIT 1000, CRASH, WAIT 9000, HEAL 2000 | false | 42 |  0 |  0
+			START, MEASURE, FLUSH, WAIT 1000, FLUSH, WAIT 9000, HEAL 2000 | false | 31 |  0 |  0
 			""")
 	void allowsOnlyForAcceptedPricesAndChance(String steps, boolean isMixed, long outage, long newcomer,
 			long takeover) {
-		Allowance allowance = Allowance.of(Plan.of(StoreKind.REDIS, steps), isMixed);
+		Allowance allowance = allowance(StoreKind.REDIS, steps, isMixed);
 		assertThat(Stream.of(allowance.outage(), allowance.newcomer(), allowance.takeover()).map(Duration::toSeconds))
 			.containsExactly(outage, newcomer, takeover);
 	}
@@ -112,6 +142,19 @@ class CheckerTests {
 		Set<Action> actions = plan.steps().stream().map(Step::action).collect(Collectors.toSet());
 		assertThat(actions).containsAll(store.faults()).contains(Action.KILL, Action.STOP, Action.PAUSE);
 		assertThat(actions.containsAll(Action.NETWORK_FAULTS)).isEqualTo(store.hasProxies());
+	}
+
+	/** The number of each step is the number of milliseconds that it has taken. */
+	private static Allowance allowance(StoreKind store, String steps, boolean isMixed) {
+		Plan plan = Plan.of(store, steps);
+		List<TimedStep> taken = new ArrayList<>();
+		long now = 0;
+		for (Step step : plan.steps()) {
+			long began = now;
+			now += Duration.ofMillis(step.number()).toNanos();
+			taken.add(new TimedStep(step.action(), began, now));
+		}
+		return Allowance.of(plan, taken, isMixed);
 	}
 
 	/** Reads events whose times and details are given in seconds. */

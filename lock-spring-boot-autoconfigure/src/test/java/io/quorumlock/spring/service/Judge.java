@@ -3,6 +3,7 @@ package io.quorumlock.spring.service;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 
 import io.quorumlock.spring.service.Comparison.Figure;
 import io.quorumlock.testkit.junit.RealTime;
@@ -24,21 +25,34 @@ final class Judge {
 	}
 
 	/**
-	 * Also requires that no figure is clearly worse than on the baseline. A figure counts
-	 * only if it is worse again in a second run, whereas a violation counts at once.
+	 * Also requires that no figure is clearly worse than on the baseline, beyond the
+	 * allowance of the run. A figure counts only if it is worse again in a second run,
+	 * whereas a violation counts at once.
 	 */
-	static Service requireNoWorse(String title, Plan plan, String versions, String baseline, Allowance allowance)
+	static Service requireNoWorse(String title, Plan plan, String versions, String baseline)
 			throws InterruptedException {
+		return compare(title, plan, versions, baseline, Run.Outcome::allowance);
+	}
+
+	/** Requires the same of the present version, but allows for nothing. */
+	static Service requireNoWorseWithoutAllowance(String title, Plan plan, String baseline)
+			throws InterruptedException {
+		return compare(title, plan, Run.PRESENT, baseline, (outcome) -> Allowance.NONE);
+	}
+
+	private static Service compare(String title, Plan plan, String versions, String baseline,
+			Function<Run.Outcome, Allowance> allowanceOf) throws InterruptedException {
 		Set<Figure> worse = EnumSet.allOf(Figure.class);
 		for (int attempt = 1;; attempt++) {
 			List<Run.Outcome> outcomes = Run.sideBySide((attempt == 1) ? title : title + "-again", plan, versions,
 					baseline);
 			Service service = safe(title, plan, outcomes.get(0));
+			Allowance allowance = allowanceOf.apply(outcomes.get(0));
 			worse.retainAll(Comparison.worse(service, outcomes.get(1).service(), allowance));
 			if (worse.isEmpty() || attempt == 2) {
 				assertThat(worse)
-					.as("what is worse in %s%n%s: %s%n%s: %s%n%s", title, versions, service, baseline,
-							outcomes.get(1).service(), plan)
+					.as("what is worse in %s%n%s: %s%n%s: %s%n%s%n%s", title, versions, service, baseline,
+							outcomes.get(1).service(), allowance, plan)
 					.isEmpty();
 				return service;
 			}

@@ -26,7 +26,7 @@ class KnownFaultsTests {
 	@Test
 	void findsThatVersion04StarvesInstancesAfterAnEarlyEnd() throws InterruptedException {
 		Plan plan = FixedPlans.ONE_OF_THREE_RESTARTS;
-		assertThat(worse(plan, Run.sideBySide("known-starvation", plan, "0.4", "0.3"))).contains(Figure.EVENNESS);
+		assertThat(worse(Run.sideBySide("known-starvation", plan, "0.4", "0.3"))).contains(Figure.EVENNESS);
 	}
 
 	@Test
@@ -35,11 +35,11 @@ class KnownFaultsTests {
 		List<Run.Outcome> outcomes = Run.sideBySide("known-newcomer", plan, "0.4", "0.3");
 		// Version 0.4 holds an instance back only in the 30 seconds after the kill
 		assumeTrue(outcomes.get(1).service().withoutLock().toSeconds() < 12, "The instance took too long to start");
-		assertThat(worse(plan, outcomes)).contains(Figure.WARM_UP);
+		assertThat(worse(outcomes)).contains(Figure.WARM_UP);
 	}
 
-	private static Set<Figure> worse(Plan plan, List<Run.Outcome> outcomes) {
-		return Comparison.worse(outcomes.get(0).service(), outcomes.get(1).service(), Allowance.of(plan, false));
+	private static Set<Figure> worse(List<Run.Outcome> outcomes) {
+		return Comparison.worse(outcomes.get(0).service(), outcomes.get(1).service(), outcomes.get(0).allowance());
 	}
 
 }

@@ -16,7 +16,7 @@ class PromisedServiceTests {
 
 	@Test
 	void nobodyStarvesAfterOneOfThreeServersIsRestarted() throws InterruptedException {
-		Judge.requireNoWorse("one-of-three", FixedPlans.ONE_OF_THREE_RESTARTS, Run.PRESENT, "0.3", Allowance.NONE);
+		Judge.requireNoWorseWithoutAllowance("one-of-three", FixedPlans.ONE_OF_THREE_RESTARTS, "0.3");
 	}
 
 	@Test
@@ -30,7 +30,7 @@ class PromisedServiceTests {
 	}
 
 	private static void requireAnOrdinaryStart(String title, Plan plan) throws InterruptedException {
-		Judge.requireNoWorse(title, plan, Run.PRESENT, "0.3", Allowance.of(plan, false));
+		Judge.requireNoWorse(title, plan, Run.PRESENT, "0.3");
 	}
 
 	@ParameterizedTest
@@ -38,7 +38,7 @@ class PromisedServiceTests {
 			"POSTGRESQL, FAILOVER" })
 	void locksAreBackSoonAfterALoss(StoreKind store, Action loss) throws InterruptedException {
 		Plan plan = Plan.of(store, FixedPlans.THREE_INSTANCES + loss + ", HEAL, WAIT 15000");
-		Judge.requireNoWorse("loss-" + store + "-" + loss, plan, Run.PRESENT, "0.5", Allowance.NONE);
+		Judge.requireNoWorseWithoutAllowance("loss-" + store + "-" + loss, plan, "0.5");
 	}
 
 	@Test

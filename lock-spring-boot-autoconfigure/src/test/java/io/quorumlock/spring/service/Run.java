@@ -47,6 +47,8 @@ final class Run {
 
 	private final List<Runnable> remedies = new ArrayList<>();
 
+	private final List<TimedStep> taken = new ArrayList<>();
+
 	private final Plan plan;
 
 	private final List<String> versions;
@@ -124,10 +126,12 @@ final class Run {
 			try {
 				for (Step step : this.plan.steps()) {
 					if (step.action() != Action.START) {
-						this.seats.values().forEach(WorkerJvm::awaitStart);
+						awaitStarts();
 					}
 					steps.awaitAdvanceInterruptibly(steps.arrive());
+					long began = System.nanoTime();
 					take(step, servers);
+					this.taken.add(new TimedStep(step.action(), began, System.nanoTime()));
 				}
 				measuredUntil = System.nanoTime();
 				heal();
@@ -136,13 +140,28 @@ final class Run {
 			}
 			finally {
 				this.seats.values().forEach(WorkerJvm::close);
-				Files.writeString(this.folder.resolve("plan.txt"), this.plan + "\n");
+				Files.writeString(this.folder.resolve("plan.txt"), this.plan + "\n" + this.taken + "\n");
 				Files.write(this.folder.resolve("events.txt"), this.events.stream().map(Event::toLine).toList());
 			}
 		}
 		List<Event> all = List.copyOf(this.events);
+		Allowance allowance = Allowance.of(this.plan, this.taken, hasSeveralRollCalls());
 		return new Outcome(Safety.violations(all),
-				Service.of(all, this.measuredFrom, measuredUntil, this.plan.leaseTime()));
+				Service.of(all, this.measuredFrom, measuredUntil, this.plan.leaseTime(), allowance::isFairAt),
+				allowance);
+	}
+
+	/** Waits until the new instances have connected, which completes their steps. */
+	private void awaitStarts() {
+		this.seats.values().forEach(WorkerJvm::awaitStart);
+		for (int i = this.taken.size() - 1; i >= 0 && this.taken.get(i).action() == Action.START; i--) {
+			this.taken.set(i, new TimedStep(Action.START, this.taken.get(i).began(), System.nanoTime()));
+		}
+	}
+
+	/** Version 0.5 takes part in the present roll call, so it is no excuse for a wait. */
+	private boolean hasSeveralRollCalls() {
+		return this.versions.size() > 1 && Stream.of("0.3", "0.4").anyMatch(this.versions::contains);
 	}
 
 	private Servers startServers() {
@@ -220,8 +239,9 @@ final class Run {
 	 *
 	 * @param violations the violations of exclusion and of rising tokens
 	 * @param service how well the instances were served
+	 * @param allowance by how much the service may be worse than on another version
 	 */
-	record Outcome(List<String> violations, Service service) {
+	record Outcome(List<String> violations, Service service, Allowance allowance) {
 	}
 
 }

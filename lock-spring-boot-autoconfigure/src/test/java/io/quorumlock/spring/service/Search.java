@@ -67,11 +67,6 @@ final class Search {
 		}
 	}
 
-	/** Version 0.5 takes part in the present roll call, so it is no excuse for a wait. */
-	private static boolean hasSeveralRollCalls(String versions) {
-		return versions.contains("+") && Stream.of("0.3", "0.4").anyMatch(versions::contains);
-	}
-
 	/** Returns why a history failed and how to repeat it, or an empty text. */
 	private static String attempt(StoreKind store, String versions, long seed) throws InterruptedException {
 		long seconds = Long.getLong("seconds", 25);
@@ -83,8 +78,7 @@ final class Search {
 				Judge.requireSafe(title, plan, versions);
 			}
 			else {
-				Judge.requireNoWorse(title, plan, versions, baseline,
-						Allowance.of(plan, hasSeveralRollCalls(versions)));
+				Judge.requireNoWorse(title, plan, versions, baseline);
 			}
 			return "";
 		}

@@ -10,6 +10,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 
 import io.quorumlock.spring.service.Event.Kind;
@@ -19,7 +20,8 @@ import io.quorumlock.spring.service.Event.Kind;
  *
  * @param shares how often each instance got the lock with which all take turns
  * @param evenness the smallest share divided by the largest, among the instances that ran
- * undisturbed all the time; one if there are too few grants to tell
+ * undisturbed all the time, and in the times in which all had the same chance; one if
+ * there are too few grants to tell
  * @param failedCalls how many calls got no lock, except those for the long-held lock
  * @param lostLeases how many leases and roles ended before they were given up
  * @param withoutLock the longest time in which no instance got even a free lock
@@ -33,7 +35,7 @@ record Service(Map<String, Long> shares, double evenness, long failedCalls, long
 	private static final int ENOUGH_GRANTS = 20;
 
 	/** Evaluates the events between two times. */
-	static Service of(List<Event> all, long from, long until, Duration leaseTime) {
+	static Service of(List<Event> all, long from, long until, Duration leaseTime, LongPredicate isFairAt) {
 		List<Event> events = all.stream()
 			.filter((event) -> event.time() >= from && event.time() <= until && !event.isOfReadWriteLock())
 			.sorted(Comparator.comparingLong(Event::time))
@@ -48,7 +50,7 @@ record Service(Map<String, Long> shares, double evenness, long failedCalls, long
 		events.stream()
 			.filter((event) -> event.is(Kind.GRANTED, Event.HOT))
 			.forEach((event) -> shares.merge(event.instance(), 1L, Long::sum));
-		return new Service(shares, evenness(shares, events),
+		return new Service(shares, evenness(shares.keySet(), events, isFairAt),
 				events.stream()
 					.filter((event) -> event.kind() == Kind.FAILED && !event.lock().equals(Event.LONG))
 					.count(),
@@ -62,8 +64,12 @@ record Service(Map<String, Long> shares, double evenness, long failedCalls, long
 					.orElse(Duration.ZERO));
 	}
 
-	private static double evenness(Map<String, Long> shares, List<Event> events) {
-		Map<String, Long> steady = new HashMap<>(shares);
+	private static double evenness(Set<String> instances, List<Event> events, LongPredicate isFairAt) {
+		Map<String, Long> steady = new HashMap<>();
+		instances.forEach((instance) -> steady.put(instance, 0L));
+		events.stream()
+			.filter((event) -> event.is(Kind.GRANTED, Event.HOT) && isFairAt.test(event.time()))
+			.forEach((event) -> steady.merge(event.instance(), 1L, Long::sum));
 		Set<Kind> changes = EnumSet.of(Kind.STARTED, Kind.DISTURBED, Kind.ENDED);
 		events.stream().filter((event) -> changes.contains(event.kind())).map(Event::instance).forEach(steady::remove);
 		LongSummaryStatistics grants = steady.values().stream().mapToLong(Long::longValue).summaryStatistics();
