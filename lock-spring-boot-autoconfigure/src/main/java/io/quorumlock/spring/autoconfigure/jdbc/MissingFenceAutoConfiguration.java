@@ -58,7 +58,12 @@ public final class MissingFenceAutoConfiguration {
 			}
 			else if (hasTransactions && (hasDataSource || BeanNames.has(beans, MONGODB))
 					&& !beans.containsBean("lockTransactionFence")) {
-				beans.getBeanProvider(TransactionListeners.class).ifUnique((found) -> found.missingFence().enable());
+				// A lambda would put this type into the signature of a method, and Spring
+				// could then not inspect this class without spring-tx
+				TransactionListeners listeners = beans.getBeanProvider(TransactionListeners.class).getIfUnique();
+				if (listeners != null) {
+					listeners.missingFence().enable();
+				}
 			}
 		}
 		else if (wanted && !hasDataSource && !BeanNames.has(beans, MONGODB)) {
