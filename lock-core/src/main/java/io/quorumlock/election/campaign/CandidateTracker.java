@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -51,10 +51,10 @@ final class CandidateTracker {
 	private final BooleanSupplier available;
 
 	/** The other instances by their ids, including those that have withdrawn. */
-	private final Map<String, Presence> present = new TreeMap<>();
+	private final Map<String, Presence> present = new ConcurrentSkipListMap<>();
 
-	/** A snapshot of the other instances that campaign, for readers on any thread. */
-	private volatile List<Presence> published = List.of();
+	/** No instance in {@link #present} was last announced before this time. */
+	private long oldestAt;
 
 	/** When the set of candidates last changed. */
 	private long changedAt;
@@ -82,6 +82,7 @@ final class CandidateTracker {
 		this.counts = counts;
 		this.available = available;
 		this.changedAt = now();
+		this.oldestAt = this.changedAt;
 	}
 
 	/**
@@ -141,11 +142,13 @@ final class CandidateTracker {
 			return;
 		}
 		long now = now();
-		boolean changed = this.present.values().removeIf((each) -> now - each.at() > SILENCE_NANOS);
+		boolean changed = forgetSilent(now);
 		Presence before = this.present.get(candidate.instanceId());
 		this.present.put(candidate.instanceId(),
 				new Presence(candidate, (before != null) ? before.firstAt() : now, now, true));
-		publish(changed || before == null || !before.campaigning());
+		if (changed || before == null || !before.campaigning()) {
+			this.changedAt = now;
+		}
 		// The request arrives once through each node, but one answer is enough
 		if (asks && this.answer == null) {
 			announce();
@@ -153,6 +156,20 @@ final class CandidateTracker {
 			// yet, or it may ask again in the meantime
 			this.answer = this.context.schedule(this.context.settings().retryInterval().toNanos(), this::answerAgain);
 		}
+	}
+
+	/**
+	 * Removes the instances that have been silent for too long, and returns whether there
+	 * were any. Each start of an instance makes all candidates announce themselves, so an
+	 * announcement must not usually go through the whole list.
+	 */
+	private boolean forgetSilent(long now) {
+		if (now - this.oldestAt <= SILENCE_NANOS) {
+			return false;
+		}
+		boolean removed = this.present.values().removeIf((each) -> now - each.at() > SILENCE_NANOS);
+		this.oldestAt = now - this.present.values().stream().mapToLong((each) -> now - each.at()).max().orElse(0);
+		return removed;
 	}
 
 	private void answerAgain() {
@@ -165,15 +182,12 @@ final class CandidateTracker {
 		if (before != null && before.campaigning()) {
 			// Keeps the entry, so that the instance does not count as newer if it returns
 			this.present.put(instanceId, new Presence(before.candidate(), before.firstAt(), before.at(), false));
-			publish(true);
+			this.changedAt = now();
 		}
 	}
 
-	private void publish(boolean changed) {
-		this.published = this.present.values().stream().filter(Presence::campaigning).toList();
-		if (changed) {
-			this.changedAt = now();
-		}
+	private Stream<Presence> campaigning() {
+		return this.present.values().stream().filter(Presence::campaigning);
 	}
 
 	private long now() {
@@ -186,7 +200,7 @@ final class CandidateTracker {
 
 	private Stream<Candidate> announcedWithin(long nanos) {
 		long now = now();
-		return this.published.stream().filter((each) -> now - each.at() <= nanos).map(Presence::candidate);
+		return campaigning().filter((each) -> now - each.at() <= nanos).map(Presence::candidate);
 	}
 
 	/**
@@ -228,7 +242,7 @@ final class CandidateTracker {
 	 */
 	private boolean isNewerPresent() {
 		long now = now();
-		return this.published.stream()
+		return campaigning()
 			.anyMatch((each) -> each.firstAt() - this.announcedAt > PRESENCE_NANOS && now - each.at() <= SILENCE_NANOS
 					&& each.candidate().priority() >= this.context.settings().priority());
 	}
