@@ -86,6 +86,9 @@ record Event(long time, String instance, Kind kind, String lock, long token, lon
 		/** The lease or role ended before its holder gave it up. */
 		LOST,
 
+		/** A job has run. The detail is its scheduled time, in seconds since 1970. */
+		RAN,
+
 		/** A call has thrown an exception. */
 		FAILED
 

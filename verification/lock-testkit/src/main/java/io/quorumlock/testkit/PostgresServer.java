@@ -62,6 +62,20 @@ public final class PostgresServer implements PostgresDatabase {
 		return start(clock::in);
 	}
 
+	/**
+	 * Starts an empty server that accepts a certain number of connections.
+	 * @param maxConnections the value of {@code max_connections}
+	 * @return the server
+	 */
+	public static PostgresServer startWithMaxConnections(int maxConnections) {
+		return start((command) -> {
+			List<String> extended = new ArrayList<>(command);
+			// Of two values for a setting, the server takes the later one
+			extended.addAll(List.of("-c", "max_connections=" + maxConnections));
+			return extended;
+		});
+	}
+
 	@SuppressWarnings("try")
 	private static PostgresServer start(UnaryOperator<List<String>> wrapper) {
 		Platform.requireProcesses();
