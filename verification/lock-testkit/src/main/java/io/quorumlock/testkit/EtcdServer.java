@@ -1,5 +1,6 @@
 package io.quorumlock.testkit;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.HttpURLConnection;
@@ -112,11 +113,23 @@ public final class EtcdServer implements AutoCloseable {
 	}
 
 	private Process launch() {
-		List<String> command = new ArrayList<>(
-				List.of(BrokerProcesses.program("etcd").toString(), dataOption(), "--listen-client-urls=" + uri(),
-						"--advertise-client-urls=" + uri(), "--listen-peer-urls=http://127.0.0.1:" + (this.port + 1)));
+		String program = BrokerProcesses.program("etcd").toString();
+		ServerVersions.check("etcd", () -> version(program));
+		List<String> command = new ArrayList<>(List.of(program, dataOption(), "--listen-client-urls=" + uri(),
+				"--advertise-client-urls=" + uri(), "--listen-peer-urls=http://127.0.0.1:" + (this.port + 1)));
 		command.addAll(this.options);
 		return spawn(Lifeline.tie(command), this.directory);
+	}
+
+	/** Asks the program, because some tests start a server that refuses all requests. */
+	private static String version(String program) {
+		try (BufferedReader output = new ProcessBuilder(program, "--version").start()
+			.inputReader(StandardCharsets.UTF_8)) {
+			return String.valueOf(output.readLine()).replace("etcd Version: ", "");
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	private String dataOption() {

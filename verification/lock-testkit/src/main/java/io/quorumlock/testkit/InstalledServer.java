@@ -137,8 +137,10 @@ public final class InstalledServer implements AutoCloseable {
 		if (isRoot()) {
 			command.add("--user=root");
 		}
-		return new InstalledServer(command, directory,
+		InstalledServer server = new InstalledServer(command, directory,
 				"jdbc:" + driver + "://127.0.0.1:" + port + "/locks?user=root&createDatabaseIfNotExist=true");
+		ServerVersions.check(driver, () -> ServerVersions.ofDatabase(server.url));
+		return server;
 	}
 
 	private static boolean isRoot() {
@@ -164,7 +166,7 @@ public final class InstalledServer implements AutoCloseable {
 		}
 	}
 
-	private static void run(Path directory, List<String> command) {
+	static void run(Path directory, List<String> command) {
 		try {
 			ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true)
 				.redirectOutput(directory.resolve("install.out").toFile());

@@ -24,6 +24,9 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
  * other, can crash and come back, and can have a standby server. It ends soon after this
  * JVM at the latest. A test that does nothing to the server itself uses
  * {@link PostgresDatabase#create()} instead.
+ * <p>
+ * The server is the bundled one, unless {@code -Dpostgres.server} names another program
+ * {@code postgres}, with {@code initdb} beside it.
  */
 public final class PostgresServer implements PostgresDatabase {
 
@@ -76,48 +79,68 @@ public final class PostgresServer implements PostgresDatabase {
 		});
 	}
 
-	@SuppressWarnings("try")
 	private static PostgresServer start(UnaryOperator<List<String>> wrapper) {
 		Platform.requireProcesses();
 		int port = FreePorts.next();
 		try {
 			Path data = Files.createTempDirectory("postgres").resolve("data");
 			boolean restored = DataTemplates.restore("postgres", data);
-			EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder()
-				.setDataDirectory(data)
-				.setCleanDataDirectory(false)
-				.setRegisterShutdownHook(false)
-				.setPort(port)
-				.setPGStartupWait(TestTimeouts.LIMIT);
-			List<String> command;
-			try (EmbeddedPostgres first = builder.start()) {
-				command = command(postmaster(data));
+			String program = System.getProperty("postgres.server", "");
+			if (program.isEmpty()) {
+				program = initializeBundled(data, port);
 			}
-			catch (IllegalStateException ex) {
-				// There are no programs for this platform, or initdb refuses to run as
-				// root
-				Directories.delete(Objects.requireNonNull(data.getParent()));
-				throw new UnsupportedPlatformException("The bundled PostgreSQL does not run here: " + ex.getMessage());
+			else if (!restored) {
+				initialize(Path.of(program).resolveSibling("initdb"), data);
 			}
 			if (!restored) {
 				DataTemplates.save("postgres", data);
 			}
-			// From now on, it is this class that starts and stops the server
-			return new PostgresServer(data, port, wrapper.apply(command));
+			List<String> command = withoutRoot(program);
+			OPTIONS.forEach((name, value) -> command.addAll(List.of("-c", name + "=" + value)));
+			PostgresServer server = new PostgresServer(data, port, wrapper.apply(command));
+			ServerVersions.check("postgresql", () -> ServerVersions.ofDatabase(server.url()));
+			return server;
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
 	}
 
-	private static List<String> command(ProcessHandle postmaster) {
+	/**
+	 * Starts and stops the bundled server, which unpacks it and creates missing data.
+	 * @return the program of the server
+	 */
+	@SuppressWarnings("try")
+	private static String initializeBundled(Path data, int port) throws IOException {
+		EmbeddedPostgres.Builder builder = EmbeddedPostgres.builder()
+			.setDataDirectory(data)
+			.setCleanDataDirectory(false)
+			.setRegisterShutdownHook(false)
+			.setPort(port)
+			.setPGStartupWait(TestTimeouts.LIMIT);
+		try (EmbeddedPostgres first = builder.start()) {
+			return postmaster(data).info().command().orElseThrow();
+		}
+		catch (IllegalStateException ex) {
+			// There are no programs for this platform, or initdb refuses to run as root
+			Directories.delete(Objects.requireNonNull(data.getParent()));
+			throw new UnsupportedPlatformException("The bundled PostgreSQL does not run here: " + ex.getMessage());
+		}
+	}
+
+	private static void initialize(Path initdb, Path data) {
+		List<String> command = withoutRoot(initdb.toString());
+		command.addAll(List.of("--auth=trust", "--username=postgres", "--encoding=UTF-8", "--pgdata=" + data));
+		InstalledServer.run(Objects.requireNonNull(data.getParent()), command);
+	}
+
+	/** The programs of PostgreSQL refuse to run as root. */
+	private static List<String> withoutRoot(String program) {
 		List<String> command = new ArrayList<>();
 		if ("root".equals(System.getProperty("user.name"))) {
-			// The server refuses to run as root
 			command.addAll(List.of("unshare", "-U"));
 		}
-		command.add(postmaster.info().command().orElseThrow());
-		OPTIONS.forEach((name, value) -> command.addAll(List.of("-c", name + "=" + value)));
+		command.add(program);
 		return command;
 	}
 
@@ -231,9 +254,11 @@ public final class PostgresServer implements PostgresDatabase {
 	public PostgresServer standbyOn(int standbyPort) {
 		try (Connection connection = dataSource().getConnection(); Statement statement = connection.createStatement()) {
 			Path copy = Files.createTempDirectory("postgres").resolve("data");
-			statement.execute("select pg_start_backup('standby', true, false)");
+			boolean renamed = connection.getMetaData().getDatabaseMajorVersion() >= 15;
+			statement.execute(renamed ? "select pg_backup_start('standby', true)"
+					: "select pg_start_backup('standby', true, false)");
 			copy(this.data, copy);
-			statement.execute("select pg_stop_backup(false, false)");
+			statement.execute(renamed ? "select pg_backup_stop(false)" : "select pg_stop_backup(false, false)");
 			Files.deleteIfExists(copy.resolve("postmaster.pid"));
 			Files.createFile(copy.resolve("standby.signal"));
 			List<String> following = new ArrayList<>(this.command);

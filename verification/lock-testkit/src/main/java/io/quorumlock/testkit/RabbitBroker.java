@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +20,12 @@ public final class RabbitBroker {
 	public static final String PROGRAM = "rabbitmq-server";
 
 	/** What Debian puts on the {@code PATH} is a wrapper for the system's own broker. */
+	private static final List<Path> WRAPPER_ON_DEBIAN = List.of(Path.of("/usr/sbin", PROGRAM),
+			Path.of("/sbin", PROGRAM));
+
 	private static final Path PROGRAM_ON_DEBIAN = Path.of("/usr/lib/rabbitmq/bin", PROGRAM);
+
+	private static final Pattern VERSION = Pattern.compile("Starting RabbitMQ (\\S+) on");
 
 	private static @Nullable RabbitBroker shared;
 
@@ -27,7 +33,8 @@ public final class RabbitBroker {
 
 	private RabbitBroker() {
 		Path onPath = BrokerProcesses.program(PROGRAM);
-		Path program = Files.isExecutable(PROGRAM_ON_DEBIAN) ? PROGRAM_ON_DEBIAN : onPath;
+		Path program = (WRAPPER_ON_DEBIAN.contains(onPath) && Files.isExecutable(PROGRAM_ON_DEBIAN)) ? PROGRAM_ON_DEBIAN
+				: onPath;
 		BrokerProcesses processes = new BrokerProcesses("rabbitmq");
 		// Erlang would otherwise start its port mapper as a daemon, which outlives the
 		// tests
@@ -38,6 +45,12 @@ public final class RabbitBroker {
 				() -> BrokerProcesses.listens(mapperPort));
 		configure(processes, environment);
 		processes.serve(List.of(program.toString(), "-noinput"), environment, () -> BrokerProcesses.listens(this.port));
+		ServerVersions.check("rabbitmq", () -> version(processes));
+	}
+
+	private static String version(BrokerProcesses processes) {
+		Await.until("RabbitMQ has logged its version", () -> VERSION.matcher(processes.output()).find());
+		return VERSION.matcher(processes.output()).results().findFirst().orElseThrow().group(1);
 	}
 
 	/**
