@@ -129,6 +129,9 @@ class LockedRowTests {
 			client.node.ask((connection) -> connection.purge("")).toCompletableFuture().join();
 			colleague.rollback();
 			assertThat(statement.executeQuery("select 1 from lock_name where name = 'unused'").next()).isFalse();
+			// With the snapshot of that query, MariaDB 11.8 would refuse the changes
+			// below
+			colleague.rollback();
 			assertThat(client.answers(acquire(40, "locked"))).containsExactly(new Answer.Granted());
 
 			assertThat(client.answers(acquire(1, "m-changed"), acquire(1, "m-deleted")))
