@@ -2,6 +2,7 @@ package com.example.bank;
 
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -34,6 +35,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.support.TransactionTemplate;
 import org.springframework.web.client.HttpServerErrorException;
@@ -93,16 +95,19 @@ class CanILoseAnUpdateTests {
 
 	@Test
 	@Installed("mariadbd")
-	void onMariaDb() throws Exception {
-		start(SharedDatabases.mariaDb(), SNAPSHOT_ISOLATION + "off");
-		assertPublished(3, 4);
+	void onMariaDbWithItsDefaults() throws Exception {
+		String url = SharedDatabases.mariaDb();
+		start(url);
+		assertPublished(3, hasSnapshotIsolationByDefault(url) ? 5 : 4);
 	}
 
 	@Test
 	@Installed("mariadbd")
-	void onMariaDbWithSnapshotIsolation() throws Exception {
-		start(SharedDatabases.mariaDb(), SNAPSHOT_ISOLATION + "on");
-		assertPublished(3, 5);
+	void onMariaDbWithSnapshotIsolationSwitchedOver() throws Exception {
+		String url = SharedDatabases.mariaDb();
+		boolean byDefault = hasSnapshotIsolationByDefault(url);
+		start(url, SNAPSHOT_ISOLATION + (byDefault ? "off" : "on"));
+		assertPublished(3, byDefault ? 4 : 5);
 	}
 
 	@Test
@@ -133,6 +138,17 @@ class CanILoseAnUpdateTests {
 		});
 		assertThat(this.database.queryForObject("select balance from account", Integer.class)).isEqualTo(11);
 		assertThat(this.log.getAll()).doesNotContain("may work on data that was read before its lock");
+	}
+
+	/** Decides by the version, as the heads of the table's columns do. */
+	private static boolean hasSnapshotIsolationByDefault(String url) {
+		String version = new JdbcTemplate(new DriverManagerDataSource(url)).queryForObject("select version()",
+				String.class);
+		int[] numbers = Arrays.stream(Objects.requireNonNull(version).split("[.-]"))
+			.limit(3)
+			.mapToInt(Integer::parseInt)
+			.toArray();
+		return Arrays.compare(numbers, new int[] { 11, 6, 2 }) >= 0;
 	}
 
 	private void start(String url, String... properties) {
