@@ -176,7 +176,7 @@ final class DatabaseFailure {
 	 * repeated.
 	 */
 	static boolean isRolledBack(SQLException failure) {
-		return String.valueOf(failure.getSQLState()).startsWith("40");
+		return LockedRowTracker.isConflict(failure);
 	}
 
 	/** Whether a statement has given up waiting for a lock, and can be repeated. */

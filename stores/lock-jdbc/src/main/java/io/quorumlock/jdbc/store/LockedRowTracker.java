@@ -52,6 +52,8 @@ public final class LockedRowTracker {
 	 */
 	private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1205, 3572, 3024);
 
+	private static final int CHANGED_SINCE_SNAPSHOT = 1020;
+
 	private static final int MAX_KNOWN = 10_000;
 
 	/**
@@ -90,6 +92,15 @@ public final class LockedRowTracker {
 	public static boolean isTimeout(SQLException failure) {
 		return TIMEOUTS.contains(String.valueOf(failure.getSQLState()))
 				|| MYSQL_TIMEOUTS.contains(failure.getErrorCode());
+	}
+
+	/**
+	 * Returns whether the database has rolled back a transaction because of a deadlock or
+	 * a conflict. MariaDB reports a conflict with a snapshot by its error code alone.
+	 */
+	public static boolean isConflict(SQLException failure) {
+		return String.valueOf(failure.getSQLState()).startsWith("40")
+				|| failure.getErrorCode() == CHANGED_SINCE_SNAPSHOT;
 	}
 
 	/** Refuses the requests on names that were locked before, and still are. */

@@ -124,12 +124,12 @@ final class SqlRunner {
 	}
 
 	/**
-	 * Returns whether a failure is a timeout, a deadlock or a lost connection, and so
+	 * Returns whether a failure is a timeout, a conflict or a lost connection, and so
 	 * does not show that the server refuses the statement.
 	 */
 	static boolean isTransient(SQLException failure) {
-		String state = String.valueOf(failure.getSQLState());
-		return LockedRowTracker.isTimeout(failure) || state.startsWith("40") || state.startsWith("08");
+		return LockedRowTracker.isTimeout(failure) || LockedRowTracker.isConflict(failure)
+				|| String.valueOf(failure.getSQLState()).startsWith("08");
 	}
 
 	/** A statement as it is sent to this database. */
