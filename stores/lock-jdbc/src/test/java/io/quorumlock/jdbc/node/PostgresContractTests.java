@@ -33,6 +33,8 @@ class PostgresContractTests extends DatabaseNodeContract {
 
 	private PostgresDatabase database;
 
+	private DataSource dataSource;
+
 	private final Map<String, String> channels = new HashMap<>();
 
 	private Connection listening;
@@ -40,12 +42,18 @@ class PostgresContractTests extends DatabaseNodeContract {
 	@Override
 	DataSource dataSource() {
 		this.database = PostgresDatabase.create();
-		return this.database.dataSource();
+		this.dataSource = logIn(this.database);
+		return this.dataSource;
+	}
+
+	/** Returns the database and the user with which the contract runs. */
+	DataSource logIn(PostgresDatabase empty) {
+		return empty.dataSource();
 	}
 
 	@BeforeAll
 	void listen() throws SQLException {
-		this.listening = this.database.dataSource().getConnection();
+		this.listening = this.dataSource.getConnection();
 		List<String> all = new ArrayList<>(REPLY_CHANNELS);
 		all.add(MARKER);
 		try (Statement statement = this.listening.createStatement()) {

@@ -1,8 +1,13 @@
 package io.quorumlock.jdbc.node;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntSupplier;
+
+import javax.sql.DataSource;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
@@ -18,12 +23,15 @@ import io.quorumlock.testing.MarkerContract;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.ManagedPostgresUser;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,6 +47,15 @@ class PostgresRestartTests extends MarkerContract {
 
 	/** The first store whose user has no special privileges. */
 	private static final int RESTRICTED = 1000;
+
+	/**
+	 * The server counts as emptied if the first request comes a minute after its start.
+	 */
+	private static final Situation CRASH = new Situation("the server crashes", (store) -> crash(),
+			QuarantineCause.RESTARTED, QuarantineCause.EMPTIED);
+
+	/** The stores that are in a database of their own, which belongs to their user. */
+	private static final Map<Integer, DataSource> managed = new HashMap<>();
 
 	private static PostgresServer server;
 
@@ -56,6 +73,9 @@ class PostgresRestartTests extends MarkerContract {
 
 	@Override
 	protected QuorumLockManager start(int store, QuorumSettings settings) {
+		if (managed.containsKey(store)) {
+			return JdbcLocks.connect(settings, managed.get(store), Managers.WITHOUT_ROLL_CALL);
+		}
 		if (store < RESTRICTED) {
 			return Managers.connect(settings, server, "s" + store);
 		}
@@ -76,21 +96,32 @@ class PostgresRestartTests extends MarkerContract {
 
 	@Override
 	protected List<Situation> situations() {
-		// The server counts as emptied if the first request comes a minute after its
-		// start
-		return List.of(
-				new Situation("the server crashes", (store) -> crash(), QuarantineCause.RESTARTED,
-						QuarantineCause.EMPTIED),
-				new Situation("a copy of the stopped server is restored", (store) -> restoreCopy(),
-						QuarantineCause.RESTARTED));
+		return List.of(CRASH, new Situation("a copy of the stopped server is restored", (store) -> restoreCopy(),
+				QuarantineCause.RESTARTED));
+	}
+
+	@Test
+	void serverThatIsRestartedQuicklyHasForgottenNothing() {
+		requireNoQuarantineAfterAQuickRestart(new AtomicInteger(100)::getAndIncrement);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void userOfAManagedServiceCanTellARestartFromACrash(ManagedPostgresUser user) throws InterruptedException {
+		requireNoQuarantineAfterAQuickRestart(() -> newStoreOf(user));
+		check(newStoreOf(user), CRASH);
+	}
+
+	private static int newStoreOf(ManagedPostgresUser user) {
+		int store = -1 - managed.size();
+		managed.put(store, user.createDatabase(server));
+		return store;
 	}
 
 	/** It is tried again if the machine was too slow for a quick restart. */
-	@Test
-	void serverThatIsRestartedQuicklyHasForgottenNothing() {
-		AtomicInteger stores = new AtomicInteger(100);
+	private void requireNoQuarantineAfterAQuickRestart(IntSupplier newStore) {
 		Scenario.repeatUntil("the server restarts quickly", () -> {
-			int store = stores.getAndIncrement();
+			int store = newStore.getAsInt();
 			try (QuorumLockManager holder = connect(store, "holder");
 					QuorumLockManager other = connect(store, "other");
 					Lease held = holder.acquire(LeaseRequest.of("job"))) {

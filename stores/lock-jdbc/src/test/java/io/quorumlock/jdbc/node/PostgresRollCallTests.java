@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 import javax.sql.DataSource;
 
@@ -20,6 +21,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
+import io.quorumlock.testkit.ManagedPostgresUser;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.TestTimeouts;
@@ -28,6 +30,8 @@ import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,10 +75,21 @@ class PostgresRollCallTests {
 
 	@Test
 	void crashIsOverAfterARollCall() {
+		requireRollCallAfterACrash(address::dataSource);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void rollCallNeedsOnlyTheRightsThatAManagedServiceGives(ManagedPostgresUser user) {
+		DataSource dataSource = user.createDatabase(server);
+		requireRollCallAfterACrash((instance) -> dataSource);
+	}
+
+	private void requireRollCallAfterACrash(Function<String, DataSource> ofInstance) {
 		Scenario.repeatUntil("the server is back before the views run out", () -> {
 			newStore();
-			try (QuorumLockManager other = connect("other");
-					QuorumLockManager holder = connect("holder");
+			try (QuorumLockManager other = connect("other", ofInstance.apply("other"));
+					QuorumLockManager holder = connect("holder", ofInstance.apply("holder"));
 					Lease held = holder.acquire(JOB)) {
 				server.crash();
 				server.restart();
@@ -213,7 +228,10 @@ class PostgresRollCallTests {
 	}
 
 	private QuorumLockManager connect(String instance) {
-		DataSource dataSource = address.dataSource(instance);
+		return connect(instance, address.dataSource(instance));
+	}
+
+	private QuorumLockManager connect(String instance, DataSource dataSource) {
 		QuorumLockManager manager = JdbcLocks.connect(PatientSettings.of("shop", instance, 1), dataSource, settings());
 		Await.until("the instance is known", () -> manager.engine().rollCall().isKnown());
 		return manager;
