@@ -14,6 +14,10 @@
 	<name>Quorum Lock Core</name>
 	<description>The engine: leases, quorum, renewal and election. No I/O, no Spring</description>
 
+	<properties>
+		<java-module.name>lock.core</java-module.name>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

@@ -14,6 +14,10 @@
 	<name>Quorum Lock Spring Boot Test Starter</name>
 	<description>For users' tests: locks and leader election in memory, on time that the test moves</description>
 
+	<properties>
+		<java-module.name>lock.spring.boot.starter.test</java-module.name>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

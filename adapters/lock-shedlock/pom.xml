@@ -15,6 +15,10 @@
 	<name>Quorum Lock for ShedLock</name>
 	<description>A lock provider for ShedLock</description>
 
+	<properties>
+		<java-module.name>lock.shedlock</java-module.name>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

@@ -16,6 +16,7 @@
 	<description>A lock registry for Spring Integration</description>
 
 	<properties>
+		<java-module.name>lock.spring.integration</java-module.name>
 		<!-- It needs Spring Integration 7 -->
 		<spring-boot.version>${spring-boot-4.version}</spring-boot.version>
 	</properties>

@@ -15,6 +15,10 @@
 	<name>Quorum Lock etcd</name>
 	<description>Keeps locks in an etcd cluster</description>
 
+	<properties>
+		<java-module.name>lock.etcd</java-module.name>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

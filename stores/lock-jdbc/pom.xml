@@ -15,6 +15,10 @@
 	<name>Quorum Lock JDBC</name>
 	<description>A voting node that is a database of the application</description>
 
+	<properties>
+		<java-module.name>lock.jdbc</java-module.name>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

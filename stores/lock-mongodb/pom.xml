@@ -15,6 +15,10 @@
 	<name>Quorum Lock MongoDB</name>
 	<description>Keeps locks in MongoDB</description>
 
+	<properties>
+		<java-module.name>lock.mongodb</java-module.name>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

@@ -15,6 +15,10 @@
 	<name>Quorum Lock Records</name>
 	<description>The base of the stores that offer compare-and-set on a single record</description>
 
+	<properties>
+		<java-module.name>lock.records</java-module.name>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

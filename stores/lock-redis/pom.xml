@@ -15,6 +15,10 @@
 	<name>Quorum Lock Redis</name>
 	<description>Voting nodes that are Redis servers, reached through Lettuce</description>
 
+	<properties>
+		<java-module.name>lock.redis</java-module.name>
+	</properties>
+
 	<dependencies>
 		<!-- Compile -->
 		<dependency>

@@ -3,6 +3,7 @@ package io.quorumlock.spring.architecture;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 import javax.xml.xpath.XPathConstants;
@@ -16,26 +17,42 @@ import org.w3c.dom.NodeList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the BOM has all modules that are published, and no others.
+ * Tests that the BOM has all modules that are published, and no others, and that their
+ * POMs need nothing that is kept back.
  */
 class PublishedModulesTests {
 
 	private static final String MODULES_OF_OURS = "/project/dependencyManagement/dependencies/dependency"
 			+ "[groupId='io.quorumlock' and not(type)]/artifactId";
 
+	/** Includes the profiles, because the build of an application can activate them. */
+	private static final String NEEDED_BY_APPLICATIONS = "//dependency[groupId='io.quorumlock' and not(scope='test')]";
+
 	@Test
 	void bomHasThemAll() throws Exception {
 		assertThat(texts("lock-bom/pom.xml", MODULES_OF_OURS)).containsExactlyElementsOf(published());
 	}
 
+	@Test
+	void onlyTestsDependOnTestJarsAndOnModulesThatAreKeptBack() throws Exception {
+		List<String> published = published();
+		for (String module : Stream.concat(Stream.of("."), publishedDirectories()).toList()) {
+			assertThat(texts(module + "/pom.xml", NEEDED_BY_APPLICATIONS + "/artifactId")).as(module)
+				.isSubsetOf(published);
+			assertThat(texts(module + "/pom.xml", NEEDED_BY_APPLICATIONS + "[type or classifier]/artifactId"))
+				.as("the test jars that " + module + " needs outside its tests")
+				.isEmpty();
+		}
+	}
+
 	private static List<String> published() throws Exception {
+		return publishedDirectories().map((module) -> Path.of(module).getFileName().toString()).sorted().toList();
+	}
+
+	private static Stream<String> publishedDirectories() throws Exception {
 		List<String> modules = texts("pom.xml", "//modules/module");
 		assertThat(modules).contains("lock-bom", "lock-core");
-		return modules.stream()
-			.filter((module) -> !module.equals("lock-bom") && !isKeptBack(module))
-			.map((module) -> Path.of(module).getFileName().toString())
-			.sorted()
-			.toList();
+		return modules.stream().filter((module) -> !module.equals("lock-bom") && !isKeptBack(module));
 	}
 
 	private static boolean isKeptBack(String module) {

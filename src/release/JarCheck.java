@@ -1,0 +1,100 @@
+import java.io.IOException;
+import java.lang.module.Configuration;
+import java.lang.module.ModuleFinder;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+
+/**
+ * Checks the jars of the published modules in a Maven repository: their license, their
+ * manifest, their sources, and that they fit on one module path. Run it in the root of
+ * the project as {@code java src/release/JarCheck.java REPOSITORY [javadoc]}. The second
+ * argument also demands the Javadoc jars.
+ */
+final class JarCheck {
+
+	private static final Pattern MODULE = Pattern.compile("<artifactId>(lock-(?!bom<).+)</artifactId>");
+
+	private static final Pattern VERSION = Pattern.compile("<version>(.+)</version>");
+
+	private final List<String> problems = new ArrayList<>();
+
+	private final String version;
+
+	private JarCheck(String version) {
+		this.version = version;
+	}
+
+	public static void main(String[] args) throws IOException {
+		String bom = Files.readString(Path.of("lock-bom/pom.xml"));
+		List<String> modules = MODULE.matcher(bom).results().map((found) -> found.group(1)).toList();
+		JarCheck check = new JarCheck(VERSION.matcher(bom).results().findFirst().orElseThrow().group(1));
+		List<Path> jars = new ArrayList<>();
+		for (String module : modules) {
+			String base = Path.of(args[0], "io/quorumlock", module, check.version, module + "-" + check.version).toString();
+			Path jar = Path.of(base + ".jar");
+			jars.add(jar);
+			boolean hasCode = check.inspect(jar, module).stream().anyMatch((name) -> name.endsWith(".class"));
+			check.inspectCompanion(Path.of(base + "-sources.jar"), module, hasCode, ".java");
+			if (args.length > 1) {
+				check.inspectCompanion(Path.of(base + "-javadoc.jar"), module, hasCode, ".html");
+			}
+		}
+		if (!check.problems.isEmpty()) {
+			check.problems.forEach(System.err::println);
+			System.exit(1);
+		}
+		// This fails if two of the jars contain the same package.
+		Configuration.resolve(ModuleFinder.of(jars.toArray(Path[]::new)), List.of(ModuleLayer.boot().configuration()),
+				ModuleFinder.of(), modules.stream().map(JarCheck::javaModuleName).toList());
+	}
+
+	/**
+	 * Returns the name that Java derives from the file name of a jar. The jars of version
+	 * 0.5 had no other name, so applications on the module path require this one.
+	 */
+	private static String javaModuleName(String module) {
+		return module.replace('-', '.');
+	}
+
+	private void inspectCompanion(Path file, String module, boolean hasCode, String suffix) throws IOException {
+		if (inspect(file, module).stream().noneMatch((name) -> name.endsWith(suffix)) && hasCode) {
+			report(file, "has no " + suffix + " files");
+		}
+	}
+
+	/** Checks the license and the manifest of a jar, and returns the names of its entries. */
+	private List<String> inspect(Path file, String module) throws IOException {
+		if (!Files.exists(file)) {
+			report(file, "is missing");
+			return List.of();
+		}
+		try (JarFile jar = new JarFile(file.toFile())) {
+			JarEntry license = jar.getJarEntry("META-INF/LICENSE");
+			if (license == null || !Arrays.equals(jar.getInputStream(license).readAllBytes(),
+					Files.readAllBytes(Path.of("LICENSE")))) {
+				report(file, "lacks the project's license as META-INF/LICENSE");
+			}
+			Attributes manifest = jar.getManifest().getMainAttributes();
+			if (!this.version.equals(manifest.getValue("Implementation-Version"))) {
+				report(file, "lacks the Implementation-Version " + this.version);
+			}
+			if (!javaModuleName(module).equals(manifest.getValue("Automatic-Module-Name"))) {
+				report(file, "has a wrong Automatic-Module-Name. Set the property java-module.name to "
+						+ javaModuleName(module) + " in the POM of the module");
+			}
+			return jar.stream().map(JarEntry::getName).toList();
+		}
+	}
+
+	private void report(Path file, String problem) {
+		this.problems.add(file.getFileName() + " " + problem + ".");
+	}
+
+}
