@@ -336,9 +336,7 @@ public class LeaseStore {
 			.requireNonNullElse(this.rules.forgotten(state.marker(), state.genuineMarker()), QuarantineCause.RESTARTED);
 		if (isShutOut(former)) {
 			// The quarantine must outlast all membership views, so it counts from now
-			if (begin(former, cause, state.nowMicros())) {
-				coverDelay(state.nowMicros());
-			}
+			breakFlag(former, cause, state.nowMicros());
 		}
 		else if (cause != QuarantineCause.EMPTIED || former == null || !this.tables.adopt(former)) {
 			begin(state, cause);
@@ -347,15 +345,26 @@ public class LeaseStore {
 	}
 
 	/**
-	 * Lengthens a quarantine by the time that it took to break the flag. Nothing was
-	 * lost, so other instances could renew their sessions and views until the commit.
+	 * Breaks the flag, and lengthens the quarantine by the time that this took. Nothing
+	 * was lost, so other instances could renew their sessions and views until the commit.
+	 * A quarantine that is over by then cannot be lengthened, and begins again.
 	 */
-	private void coverDelay(long startedAt) throws SQLException {
-		StoredState state = this.tables.read(null, null);
-		Incarnation begun = state.incarnation();
-		if (begun != null && begun.startedAt() == startedAt && begun.longestLeaseMillis() > 0) {
-			long delayMillis = (state.nowMicros() - startedAt + 999) / 1000;
-			run(List.of(new Operation.QueryStatus(begun.longestLeaseMillis() + delayMillis)), 0);
+	private void breakFlag(@Nullable Incarnation flagged, QuarantineCause cause, long since) throws SQLException {
+		Incarnation former = flagged;
+		long startedAt = since;
+		for (int i = 0; i < MAX_TRIES && begin(former, cause, startedAt); i++) {
+			StoredState state = this.tables.read(null, null);
+			Incarnation begun = state.incarnation();
+			if (begun == null || begun.startedAt() != startedAt || begun.longestLeaseMillis() == 0) {
+				return;
+			}
+			if (!begun.votes(state.nowMicros())) {
+				long delayMillis = (state.nowMicros() - startedAt + 999) / 1000;
+				run(List.of(new Operation.QueryStatus(begun.longestLeaseMillis() + delayMillis)), 0);
+				return;
+			}
+			former = begun;
+			startedAt = state.nowMicros();
 		}
 	}
 

@@ -64,13 +64,15 @@ class PostgresProtocolFlagTests extends TimedPostgres {
 		assertThat(incarnation().protocolFlag()).isEqualTo(ProtocolFlag.NONE);
 	}
 
-	@Test
-	void quarantineAfterABrokenFlagCountsFromTheCommit() throws SQLException {
+	/** The longer stall outlasts the quarantine. */
+	@ParameterizedTest
+	@ValueSource(longs = { 4000, GUARD + 4000 })
+	void quarantineAfterABrokenFlagCountsFromTheCommit(long stallMillis) throws SQLException {
 		flag(ProtocolFlag.SET);
 		database.advance(Duration.ofSeconds(1));
 		SqlLeaseTables off = connect("off", false);
 		StoredState read = off.read(null, null);
-		database.advance(Duration.ofSeconds(4));
+		database.advance(Duration.ofMillis(stallMillis));
 		new LeaseStore(off, RULES).requireIncarnation(read);
 		assertThat(heartbeat(this.tables, "ann").status().remainingMillis()).isEqualTo(GUARD);
 	}
