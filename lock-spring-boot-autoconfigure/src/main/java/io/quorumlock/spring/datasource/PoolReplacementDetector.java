@@ -3,6 +3,7 @@ package io.quorumlock.spring.datasource;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 import javax.sql.DataSource;
@@ -102,9 +103,13 @@ final class PoolReplacementDetector {
 		ReflectiveObject reflected = new ReflectiveObject(pool);
 		if (reflected.is(UnpooledConnectionOpeners.TOMCAT)) {
 			// Tomcat restarts a closed pool on its next use, so a restart counts as
-			// closed
-			Object running = ForeignField.TOMCAT_RUNNING.read(pool);
-			return () -> running == null || ForeignField.TOMCAT_RUNNING.read(pool) != running;
+			// closed. The first start does not, although it may come later than this
+			AtomicReference<@Nullable Object> first = new AtomicReference<>(ForeignField.TOMCAT_RUNNING.read(pool));
+			return () -> {
+				Object running = ForeignField.TOMCAT_RUNNING.read(pool);
+				first.compareAndSet(null, running);
+				return running == null || running != first.get();
+			};
 		}
 		if (reflected.is(UnpooledConnectionOpeners.C3P0)) {
 			return () -> Boolean.TRUE.equals(ForeignField.C3P0_CLOSED.read(pool, Boolean.class));

@@ -64,6 +64,23 @@ class ReplacedPoolTests {
 		}
 	}
 
+	/** Tomcat starts a pool on its first use. */
+	@Test
+	void successorThatStartsLateDoesNotCountAsClosed() throws Exception {
+		try (Pool.Running first = switchTo(Pool.TOMCAT, blue.url());
+				Connection kept = open(Wrapper.ROUTING);
+				Pool.Running second = switchTo(Pool.TOMCAT, blue.url())) {
+			first.close();
+			assertThat(kept.isClosed()).as("before the successor has started").isFalse();
+			second.dataSource().getConnection().close();
+			try (Pool.Running third = switchTo(Pool.TOMCAT, green.url())) {
+				assertThat(kept.isClosed()).as("while the successor is open").isFalse();
+				second.close();
+				assertThat(kept.isClosed()).as("after the move").isTrue();
+			}
+		}
+	}
+
 	/** Instances that switch one after the other then still exclude each other. */
 	@Test
 	void connectionBehindAKnownWrapperStaysInItsDatabase() throws Exception {
