@@ -56,7 +56,8 @@ local function status_rules()
 			keep_status()
 		elseif told > status.guard then
 			if not votes() then
-				status.votes = tonumber(status.began) + told * 1000
+				-- A primary that an instance has left waits for its demotion, which may take longer than the guard
+				status.votes = math.max(status.guard > 0 and status.votes or 0, tonumber(status.began) + told * 1000)
 			end
 			status.guard = told
 			keep_status()

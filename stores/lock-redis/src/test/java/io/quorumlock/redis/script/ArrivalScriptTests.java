@@ -99,6 +99,21 @@ class ArrivalScriptTests extends OnVotingServer {
 			.isEqualTo("Q " + left);
 	}
 
+	@Test
+	void longerGuardDoesNotShortenTheQuarantineOfAPrimaryThatWasLeft() {
+		redis.flushall();
+		run(1, new Operation.QueryStatus(1000));
+		this.clock.advance(Duration.ofSeconds(100));
+		tell("z");
+		long left = this.clock.micros();
+		run(1, new Operation.QueryStatus(2000));
+		this.clock.advance(Duration.ofMillis(DEMOTION - 1));
+		assertThat(run(1, new Operation.Open(new SessionId("ann"), 1000, "ann", "replies-to-ann"),
+				new Operation.Acquire(new SessionId("ann"), 1, "orders", this.clock.micros() + 1_000_000, 1, false)))
+			.last()
+			.isEqualTo("Q " + left);
+	}
+
 	private static void promote() {
 		redis.replicaof("127.0.0.1", FreePorts.next());
 		redis.replicaofNoOne();
