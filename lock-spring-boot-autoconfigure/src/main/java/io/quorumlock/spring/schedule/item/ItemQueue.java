@@ -109,12 +109,12 @@ public final class ItemQueue implements RoundParticipation {
 		ItemRound round = this.latest;
 		if (round == null || !round.entry().isSameRun(entry)) {
 			SavedRun.Last last = view.last();
-			// A round that has succeeded is opened again only if the store has lost it
+			// A round that has not failed is opened again only if the store has lost it
 			boolean isRepeat = view.history()
 				.runs()
 				.stream()
 				.anyMatch((run) -> run.dueAt().equals(entry.dueAt()) && !run.isSameRun(entry)
-						&& run.outcome() != HistoryEntry.Outcome.SUCCEEDED);
+						&& run.outcome() == HistoryEntry.Outcome.FAILED);
 			ItemRound former = round;
 			round = new ItemRound(entry, isRepeat, this.time.nanos() - ((last != null) ? last.age().toNanos() : 0));
 			this.latest = (former == null || round.follows(former, this.job.now())) ? round : former;
