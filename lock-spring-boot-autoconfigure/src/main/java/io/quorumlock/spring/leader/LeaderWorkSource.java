@@ -21,6 +21,7 @@ import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.observation.LockObservationContext;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,8 +67,9 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 	}
 
 	private @Nullable Lease enter(Leadership leadership) {
-		return this.definition.isContinuous() ? QuorumLeaderElection.enterContinuous(leadership)
-				: leadership.enter().orElse(null);
+		// A scheduled run has an end, even if its method also runs on grant
+		boolean isContinuous = this.definition.isContinuous() && !JobCoordinator.isInScheduledWork();
+		return isContinuous ? QuorumLeaderElection.enterContinuous(leadership) : leadership.enter().orElse(null);
 	}
 
 	/**

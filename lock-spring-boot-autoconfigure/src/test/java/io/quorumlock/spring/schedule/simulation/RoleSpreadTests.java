@@ -36,6 +36,17 @@ class RoleSpreadTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void scheduledRunIsNotInterruptedAlthoughItsMethodAlsoRunsOnGrant() {
+		this.deployment.takes((run) -> run.startedAt().isBefore(Deployment.at("08:09")) ? seconds(1) : minutes(5));
+		Instance first = this.deployment.start(LongJobsThatRunOnGrant.class, "pool-size=2");
+		this.deployment.runTo("08:10:10");
+		Instance second = this.deployment.start(LongJobsThatRunOnGrant.class, "pool-size=2");
+		this.deployment.runTo("08:16");
+		assertThat(this.deployment.executions()).noneMatch((run) -> run.end() == Execution.End.INTERRUPTED);
+		assertThat(rolesLedBy(first, second)).containsExactly(1L, 1L);
+	}
+
+	@Test
 	void rolesOfLoopsAreSpread() {
 		this.deployment.takes((turn) -> seconds(1));
 		Instance first = this.deployment.start(Loops.class);
@@ -74,6 +85,22 @@ class RoleSpreadTests extends AbstractScenarioTests {
 
 		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
 		@LeaderOnly("second")
+		void second() {
+			this.work.perform("second");
+		}
+
+	}
+
+	static class LongJobsThatRunOnGrant extends JobBean {
+
+		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		@LeaderOnly(role = "first", runOnGrant = true)
+		void first() {
+			this.work.perform("first");
+		}
+
+		@Scheduled(cron = "0 0/10 * * * *", zone = "UTC")
+		@LeaderOnly(role = "second", runOnGrant = true)
 		void second() {
 			this.work.perform("second");
 		}
