@@ -164,6 +164,13 @@ final class AnnotatedJobOrigin implements JobOrigin {
 						+ "may run on every instance. Let Spring schedule it, and do not start the "
 						+ "ScheduledTaskRegistrar in a SchedulingConfigurer", this.method);
 		}
+		if (this.decorator.isScheduledTwice(this.method.bean(), this.method.method())) {
+			logger.atWarn()
+				.addKeyValue("job", definition().name())
+				.log("Spring has scheduled {} twice, so it also runs on every instance, even while it is paused. Do "
+						+ "not call afterPropertiesSet() on the ScheduledTaskRegistrar, because Spring calls it after "
+						+ "each SchedulingConfigurer has run", this.method);
+		}
 	}
 
 	/**

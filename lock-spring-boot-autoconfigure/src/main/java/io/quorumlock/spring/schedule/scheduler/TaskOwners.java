@@ -182,6 +182,16 @@ public final class TaskOwners implements MergedBeanDefinitionPostProcessor, Dest
 		return this.beansWithTasks.getOrDefault(bean, false);
 	}
 
+	boolean isScheduledTwice(String bean, Method method) {
+		List<Runnable> own = tasks().filter((task) -> belongsTo(task, bean, method)).toList();
+		return own.stream().distinct().count() < own.size();
+	}
+
+	private boolean belongsTo(Runnable task, String bean, Method method) {
+		TaskOwner owner = this.owners.get(task);
+		return owner != null && owner.is(bean, method);
+	}
+
 	/**
 	 * Returns the owner of a task, or {@code null} if the task was registered in code.
 	 */

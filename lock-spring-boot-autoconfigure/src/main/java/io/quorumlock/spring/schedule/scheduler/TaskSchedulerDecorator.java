@@ -95,6 +95,11 @@ public final class TaskSchedulerDecorator {
 		return this.owners.isScheduledThroughProxy(bean);
 	}
 
+	/** Whether Spring has scheduled the same task of a method more than once. */
+	public boolean isScheduledTwice(String bean, Method method) {
+		return this.owners.isScheduledTwice(bean, method);
+	}
+
 	/**
 	 * Returns the repeating task handle of a method. If the method has several, it
 	 * returns the task handle whose initial delay ends first.

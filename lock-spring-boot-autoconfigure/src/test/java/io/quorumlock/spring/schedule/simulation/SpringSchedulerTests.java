@@ -64,6 +64,23 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void springSchedulesTwiceIfAConfigurerStartsTheRegistrar() {
+		Instance instance = this.deployment.create(List.of(Reports.class, EarlyStart.class), "lock.enabled=false");
+		instance.call(instance::boot);
+		this.deployment.runTo("08:11");
+		assertThat(this.deployment.executions("report")).hasSize(2);
+	}
+
+	@Test
+	void jobThatSpringHasScheduledTwiceIsReported() {
+		Instance twice = this.deployment.create(List.of(Reports.class, EarlyStart.class));
+		twice.call(twice::boot);
+		Instance once = this.deployment.start(Reports.class);
+		assertThat(twice.log()).filteredOn((line) -> line.contains("afterPropertiesSet()")).hasSize(1);
+		assertThat(once.log()).noneMatch((line) -> line.contains("afterPropertiesSet()"));
+	}
+
+	@Test
 	void shutdownWaitsForRunningItemsAndLeavesTheOthers() {
 		this.deployment.takes("sync/a", seconds(50));
 		this.deployment.takes("sync/b", seconds(50));
@@ -276,6 +293,15 @@ class SpringSchedulerTests extends AbstractScenarioTests {
 		@DistributedLock("publish")
 		void publish() {
 			this.work.perform("publish");
+		}
+
+	}
+
+	static class EarlyStart implements SchedulingConfigurer {
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			registrar.afterPropertiesSet();
 		}
 
 	}
