@@ -21,8 +21,8 @@
  * <p>
  * If an instance leads at least two roles more than another instance of the same
  * priority, it hands over one role at a time. Of its own roles, it counts only those for
- * which the other instance campaigns too. It hands a role over when the leader and the
- * candidates have not changed for {@code lock.leader.min-tenure}. A leader hands over
+ * which all candidates of that role campaign. It hands a role over when the leader and
+ * the candidates have not changed for {@code lock.leader.min-tenure}. A leader hands over
  * only to a candidate that it has heard from during its term, and that is able to lead at
  * that moment.
  * <p>

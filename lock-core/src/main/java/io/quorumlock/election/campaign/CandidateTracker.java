@@ -280,8 +280,8 @@ final class CandidateTracker {
 	 * Returns whether handing this role to the candidate spreads the roles more evenly.
 	 * To keep roles from moving back and forth, only the instance with the most roles
 	 * gives a role away, and only while the candidates and the other leaders are stable.
-	 * The difference must also remain without the roles for which the candidate does not
-	 * campaign, because the candidate cannot count those, and would hand the role back.
+	 * The difference must also remain without the roles for which any candidate does not
+	 * campaign, because that candidate cannot count those, and would hand the role back.
 	 */
 	private boolean spreadsRoles(Candidate best) {
 		int own = this.counts.ledBy(this.context.self());
@@ -289,7 +289,7 @@ final class CandidateTracker {
 		return best.priority() == this.context.settings().priority() && own - others > 1 && this.counts.areSettled()
 				&& now() - this.changedAt >= this.context.settings().minTenure().toNanos()
 				&& announcedWithin(SILENCE_NANOS).noneMatch((each) -> leadsMore(each.instanceId(), own))
-				&& this.counts.contested(this.context.self(), best.instanceId()) - others > 1;
+				&& this.counts.contested(this.context.self(), all()) - others > 1;
 	}
 
 	private boolean leadsMore(String other, int own) {

@@ -1,6 +1,9 @@
 package io.quorumlock.election.campaign;
 
 import java.util.Collection;
+import java.util.List;
+
+import io.quorumlock.election.Candidate;
 
 /** Counts how many of the known roles each instance leads. */
 record RolesPerInstance(Collection<CampaignLeadership> campaigns) {
@@ -10,12 +13,13 @@ record RolesPerInstance(Collection<CampaignLeadership> campaigns) {
 	}
 
 	/**
-	 * Returns how many of the roles that a leader has could go to a certain candidate,
-	 * because that candidate campaigns for them too.
+	 * Returns how many of the roles that a leader has could go to each of some
+	 * candidates, because all of those candidates campaign for them too.
 	 */
-	int contested(String leaderId, String candidateId) {
+	int contested(String leaderId, List<Candidate> candidates) {
 		return (int) this.campaigns.stream()
-			.filter((each) -> leaderId.equals(each.leaderId()) && each.hasCandidate(candidateId))
+			.filter((each) -> leaderId.equals(each.leaderId()))
+			.filter((each) -> candidates.stream().map(Candidate::instanceId).allMatch(each::hasCandidate))
 			.count();
 	}
 

@@ -64,6 +64,23 @@ class SpreadTests {
 	}
 
 	@Test
+	void roleDoesNotGoRoundThreeInstancesThatEachCannotSeeOneBusyRole() {
+		List<String> busy = ROLES.subList(1, 4);
+		List<Lease> work = new ArrayList<>();
+		for (String role : busy) {
+			TestCandidate candidate = start(RoleSettings.defaults(), List.of(ROLES.get(0), role));
+			this.cluster.pass(Duration.ofSeconds(5));
+			work.add(candidate.election.leadership(role).enter().orElseThrow());
+		}
+		IntStream.range(0, 3).forEach((i) -> this.candidates.get((i + 1) % 3).election.campaign(busy.get(i)));
+		this.cluster.pass(Duration.ofMinutes(3));
+		long grants = grants();
+		this.cluster.pass(Duration.ofMinutes(10));
+		assertThat(work).allMatch(Lease::isHeld);
+		assertThat(grants()).isEqualTo(grants);
+	}
+
+	@Test
 	void roleMovesOnlyWhenItsWorkIsDone() {
 		List<Lease> work = beginWorkAndAddAnInstance();
 		this.cluster.pass(Duration.ofMinutes(10));
