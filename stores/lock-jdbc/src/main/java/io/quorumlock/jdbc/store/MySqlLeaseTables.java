@@ -78,10 +78,12 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 	private static final int MAX_KEPT = 100;
 
 	/**
-	 * The URLs with which MariaDB's driver replaces a lost connection, and repeats the
-	 * statement without an exception. That would hide a restart or another server.
+	 * The URLs with which a driver replaces a lost connection without an exception. That
+	 * would hide a restart or another server. MySQL's driver does so if the previous
+	 * statement has failed, for whatever reason.
 	 */
-	private static final Pattern RECONNECTING = Pattern.compile("jdbc:mariadb:[\\w-]+://");
+	private static final Pattern RECONNECTING = Pattern
+		.compile("jdbc:mariadb:[\\w-]+://|jdbc:mysql://.*[?&]autoReconnect=(?i:true|yes)");
 
 	private final boolean cachesCreateTime;
 

@@ -58,9 +58,9 @@ final class SqlRunner {
 	}
 
 	/**
-	 * Makes the name of a MariaDB server null in all later statements, unless they run in
-	 * the present session. No incarnation is then present for them, so they grant and
-	 * renew nothing.
+	 * Makes the name of a MySQL or MariaDB server null in all later statements, unless
+	 * they run in the present session. No incarnation is then present for them, so they
+	 * grant and renew nothing.
 	 */
 	void bindToSession() throws SQLException {
 		prepare("set @quorum_session = 1").execute();

@@ -1,6 +1,14 @@
 package io.quorumlock.jdbc.node;
 
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import javax.sql.DataSource;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
@@ -13,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * A driver that reconnects by itself must not hide a restart in which the server may have
@@ -41,6 +50,46 @@ class ReconnectingDriverTests {
 			requireQuarantine(server, server.url("two").replaceFirst("//([^/]+)/", "//$1,$1/")
 					+ "&autoReconnect=true&failOverReadOnly=false");
 		}
+	}
+
+	/** After any failed statement, this driver reconnects without an exception. */
+	@Test
+	@Installed("mysqld")
+	void connectionThatMySqlHasRestoredAfterAFailedStatementIsReplaced() throws SQLException {
+		try (InstalledServer server = InstalledServer.mySql(NOT_DURABLE)) {
+			String url = server.url("locks");
+			List<Connection> opened = new CopyOnWriteArrayList<>();
+			DataSource source = recording(Databases.dataSource(url + "&autoReconnect=true"), opened);
+			try (DatabaseClient client = new DatabaseClient(source).connected()) {
+				status(client);
+				int before = opened.size();
+				Databases.execute(url, "kill " + failAStatement(opened.get(before - 1)));
+				Await.until("the node answers", () -> client.run(STATUS) instanceof BatchResult.Answered);
+				assertThat(opened).hasSizeGreaterThan(before);
+			}
+		}
+	}
+
+	/** Lets a statement fail, as a locked row would, and returns the connection's id. */
+	private static long failAStatement(Connection connection) throws SQLException {
+		try (Statement statement = connection.createStatement();
+				ResultSet row = statement.executeQuery("select connection_id()")) {
+			row.next();
+			long id = row.getLong(1);
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> statement.execute("select nothing"));
+			return id;
+		}
+	}
+
+	private static DataSource recording(DataSource source, List<Connection> opened) {
+		return (DataSource) Proxy.newProxyInstance(ReconnectingDriverTests.class.getClassLoader(),
+				new Class<?>[] { DataSource.class }, (proxy, method, arguments) -> {
+					Object result = method.invoke(source, arguments);
+					if (result instanceof Connection connection) {
+						opened.add(connection);
+					}
+					return result;
+				});
 	}
 
 	private static void requireQuarantine(InstalledServer server, String url) throws SQLException {
