@@ -33,6 +33,9 @@ final class ReaderSlotSearch implements VotingRoundListener {
 	/** The slot to ask for, or 0 if a poll of all slots has to find one. */
 	private int number;
 
+	/** The slot that the instance preferred when this search last looked. */
+	private int suggested;
+
 	/** Cancels the request that is under way. */
 	private @Nullable Runnable request;
 
@@ -60,6 +63,7 @@ final class ReaderSlotSearch implements VotingRoundListener {
 		this.locks = locks;
 		this.pause = new ReaderBackoff(locks.thread(), locks.settings());
 		this.number = locks.preferredSlot();
+		this.suggested = this.number;
 	}
 
 	/**
@@ -101,6 +105,7 @@ final class ReaderSlotSearch implements VotingRoundListener {
 			stop(seen.refusal());
 			if (this.request == null) {
 				choose(this.locks.preferredSlot());
+				this.suggested = this.number;
 			}
 			else if (seen.gateToken() > this.lastWriter) {
 				this.lastWriter = seen.gateToken();
@@ -164,7 +169,10 @@ final class ReaderSlotSearch implements VotingRoundListener {
 	private void granted(QuorumLease lease) {
 		this.request = null;
 		this.over = true;
-		this.locks.prefer(this.number);
+		if (this.number != this.suggested) {
+			// The suggested slot is still preferred, unless it has lost a reader since
+			this.locks.prefer(this.number);
+		}
 		this.group.slotTaken(lease, this.number);
 	}
 

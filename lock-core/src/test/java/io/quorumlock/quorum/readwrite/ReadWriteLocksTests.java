@@ -236,6 +236,19 @@ class ReadWriteLocksTests {
 		assertThat(readerSlotOf(lost)).isEqualTo(readerSlotOf(first)).isNotEqualTo(readerSlotOf(next));
 	}
 
+	@Test
+	void readerThatHasWaitedForAnotherKeyDoesNotLeadBackToTheSlotOfALostReader() {
+		LeaseRequest other = LeaseRequest.of("tenant", "8");
+		Lease writing = this.tenants.hold(this.bob, other.withAccess(LockAccess.EXCLUSIVE));
+		Call waiting = this.tenants.ask(this.ann, other.withAccess(LockAccess.SHARED));
+		Lease lost = this.tenants.hold(this.ann, READ.withMaxHold(Duration.ofSeconds(1)));
+		this.cluster.pass(Duration.ofSeconds(2));
+		this.tenants.release(writing);
+		this.cluster.pass(Duration.ofSeconds(1));
+		assertThat(waiting.lease().isHeld()).isTrue();
+		assertThat(readerSlotOf(this.tenants.hold(this.ann, READ))).isNotEqualTo(readerSlotOf(lost));
+	}
+
 	private static LockName readerSlotOf(Lease reader) {
 		return ((CallerLease) reader).readerSlots().get(0).lock();
 	}
