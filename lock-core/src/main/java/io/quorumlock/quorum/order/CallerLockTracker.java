@@ -63,8 +63,10 @@ final class CallerLockTracker {
 		for (int i = scoped.size() - 1; i >= 0; i--) {
 			addIfHeld(scoped.get(i), locks);
 		}
-		if (own.size() == MAX_AWAITED) {
-			addNamesOfKept(locks);
+		List<SharedLease> ofTransaction = this.kept.get();
+		// The thread's own list shrinks again when one of its last leases ends
+		if (own.size() == MAX_AWAITED || ofTransaction.size() >= MAX_AWAITED) {
+			addNamesOfKept(ofTransaction, locks);
 		}
 		for (WeakReference<CallerLease> lease : own) {
 			addIfHeld(lease.get(), locks);
@@ -75,9 +77,9 @@ final class CallerLockTracker {
 	/**
 	 * Adds only the first lock of each name, because a transaction may keep thousands.
 	 */
-	private void addNamesOfKept(Set<LockName> locks) {
+	private static void addNamesOfKept(List<SharedLease> kept, Set<LockName> locks) {
 		Set<String> names = new HashSet<>();
-		for (SharedLease shared : this.kept.get()) {
+		for (SharedLease shared : kept) {
 			if (names.add(shared.lease().lock().name())) {
 				addIfHeld(shared.lease(), locks);
 			}

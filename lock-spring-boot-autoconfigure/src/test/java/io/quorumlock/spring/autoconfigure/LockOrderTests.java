@@ -34,6 +34,7 @@ import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -173,6 +174,28 @@ class LockOrderTests {
 				for (int account = 0; account < 40; account++) {
 					pay(shop, "account-" + account);
 				}
+				reserve(shop);
+			});
+			shop.prices(() -> restock(shop));
+			assertThat(warning()).contains("earlier calls took 'stock' before 'prices'");
+		});
+	}
+
+	@Test
+	void firstLockOfALongTransactionStillCountsAfterAnotherLockHasEnded() {
+		JdbcDataSource database = new JdbcDataSource();
+		database.setURL("jdbc:h2:mem:");
+		DataSourceTransactionManager manager = new DataSourceTransactionManager(database);
+		TransactionTemplate transactions = new TransactionTemplate(manager);
+		TransactionTemplate inner = new TransactionTemplate(manager);
+		inner.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		run((shop) -> {
+			transactions.executeWithoutResult((status) -> {
+				restock(shop);
+				for (int account = 0; account < 40; account++) {
+					pay(shop, "account-" + account);
+				}
+				inner.executeWithoutResult((own) -> pay(shop, "fees"));
 				reserve(shop);
 			});
 			shop.prices(() -> restock(shop));
