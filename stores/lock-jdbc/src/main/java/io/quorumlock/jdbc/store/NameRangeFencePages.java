@@ -3,7 +3,9 @@ package io.quorumlock.jdbc.store;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -54,6 +56,9 @@ final class NameRangeFencePages implements FencePages {
 
 	private boolean hasBegun;
 
+	/** The last names of the pages so far. A name that returns shows an endless sweep. */
+	private final Set<String> pageEnds = new HashSet<>();
+
 	@Override
 	public boolean delete(SweptTable table, long page) throws SQLException {
 		if (!this.hasBegun) {
@@ -75,7 +80,7 @@ final class NameRangeFencePages implements FencePages {
 			return false;
 		}
 		String next = (old.size() < OLD_ROWS) ? last.get(0) : old.get(OLD_ROWS - 1);
-		if (next.equals(this.after)) {
+		if (!this.pageEnds.add(next)) {
 			throw new SQLException("The character set of the connection changes the names of locks", "22021");
 		}
 		this.after = next;

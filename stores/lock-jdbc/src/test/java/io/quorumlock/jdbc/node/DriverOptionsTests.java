@@ -15,6 +15,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.FenceSweep;
 import io.quorumlock.jdbc.store.FenceTables;
 import io.quorumlock.jdbc.store.SessionOverrides;
 import io.quorumlock.node.Answer;
@@ -37,6 +38,7 @@ import org.postgresql.PGConnection;
 import org.postgresql.jdbc.AutoSave;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Options of the drivers that change what a statement does or returns. */
 class DriverOptionsTests {
@@ -119,6 +121,29 @@ class DriverOptionsTests {
 			new DatabaseClient(Databases.dataSource(SharedDatabases.mySql() + "&characterEncoding=latin1")).connected()
 				.close();
 			assertThat(log.lines()).singleElement().asString().contains("WARN", "latin1", "characterEncoding");
+		}
+	}
+
+	@Test
+	@Installed("mysqld")
+	void sweepThatALostCharacterSendsBackSeveralPagesFails() throws SQLException {
+		String url = SharedDatabases.mySql();
+		Fence fence = new Fence("lock_");
+		try (Connection connection = Databases.dataSource(url).getConnection()) {
+			fence.createTable(connection);
+		}
+		// The driver sends the second letter as '?', which comes before the first
+		for (String letter : List.of("a", "東")) {
+			Databases.execute(url, "insert into lock_fence (name, token) with recursive n(i) as (select 100 union all "
+					+ "select i + 1 from n where i < 249) select concat('" + letter + "', x.i, y.i), 1 from n x, n y");
+		}
+		FenceSweep sweep = new FenceSweep(fence, null);
+		try (Connection connection = Databases.dataSource(url + "&characterEncoding=latin1").getConnection()) {
+			assertThatExceptionOfType(SQLException.class).isThrownBy(() -> {
+				for (int page = 0; page < 20; page++) {
+					sweep.step(connection);
+				}
+			}).withMessageContaining("character set");
 		}
 	}
 
