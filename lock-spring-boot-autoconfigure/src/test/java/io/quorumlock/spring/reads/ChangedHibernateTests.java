@@ -63,7 +63,7 @@ class ChangedHibernateTests {
 
 	@ParameterizedTest
 	@CsvSource({ JPA + "HistoryListeners, getEventEngine", JPA + "HistoryListeners, getDirtyProperties",
-			JPA + "HibernateContext, reentrantSafeEntityEntries" })
+			JPA + "HibernateContext, reentrantSafeEntityEntries", JPA + "PartialRefreshGuard, SessionEventListener" })
 	void methodRunsWithoutARefreshThatHasChangedNothing(String prefix, String name) {
 		assertThat(warningsOf(() -> {
 			this.transactions.executeWithoutResult((status) -> stock().sold++);

@@ -46,8 +46,11 @@ final class HibernateLinkage {
 		if (failure instanceof AbstractMethodError && String.valueOf(failure.getMessage()).contains(own)) {
 			return true;
 		}
-		// The frames of the JDK only load and link classes
-		return Stream.of(failure.getStackTrace())
+		// The frames of a class loader and of the JDK only load and link classes
+		StackTraceElement[] frames = failure.getStackTrace();
+		int loading = Stream.of(frames).map(StackTraceElement::getMethodName).toList().lastIndexOf("loadClass");
+		return Stream.of(frames)
+			.skip(loading + 1L)
 			.map(StackTraceElement::getClassName)
 			.filter((type) -> !type.startsWith("java.") && !type.startsWith("jdk."))
 			.limit(1)
