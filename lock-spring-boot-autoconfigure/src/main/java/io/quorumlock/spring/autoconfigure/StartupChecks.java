@@ -77,8 +77,12 @@ final class StartupChecks
 	// An @EventListener would miss a child that is refreshed while its parent starts
 	@Override
 	public void onApplicationEvent(ContextRefreshedEvent event) {
-		// All ancestors of a context receive its event, and the nearest handles it
 		ApplicationContext source = event.getApplicationContext();
+		// Spring holds early events back, so their context may be closed by now
+		if (source instanceof ConfigurableApplicationContext configurable && !configurable.isActive()) {
+			return;
+		}
+		// All ancestors of a context receive its event, and the nearest handles it
 		if (source.containsBean(NAME) && source.getBean(NAME) == this) {
 			this.hierarchy.checkFamilyOf(source);
 		}

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.aop.framework.autoproxy.DefaultAdvisorAutoProxyCreator;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.Banner;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -89,6 +90,11 @@ class ContextHierarchyTests {
 	void childThatIsRefreshedWhileItsParentStartsIsReported() {
 		application(null, Automatic.class, PlugIn.class).close();
 		assertThat(this.warnings.messages()).singleElement().asString().contains("Payments.pay() runs WITHOUT");
+	}
+
+	@Test
+	void childThatIsClosedBeforeItsParentHasListenersDoesNotStopTheParent() {
+		assertThatNoException().isThrownBy(() -> application(null, Automatic.class, EarlyPlugIn.class).close());
 	}
 
 	@Test
@@ -227,6 +233,14 @@ class ContextHierarchyTests {
 	static class PlugIn {
 
 		PlugIn(ConfigurableApplicationContext context) {
+			plain(context, Payments.class).close();
+		}
+
+	}
+
+	static class EarlyPlugIn implements BeanPostProcessor {
+
+		EarlyPlugIn(ConfigurableApplicationContext context) {
 			plain(context, Payments.class).close();
 		}
 
