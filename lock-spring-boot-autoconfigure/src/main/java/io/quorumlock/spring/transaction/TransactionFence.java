@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.FenceBlockerFinder;
 import io.quorumlock.jdbc.store.FenceCheck;
 import io.quorumlock.jdbc.store.FenceTable;
-import io.quorumlock.jdbc.store.ReaderSlotToken;
+import io.quorumlock.jdbc.store.SharedToken;
 import io.quorumlock.jdbc.store.UnreachableFenceException;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.time.Ticker;
@@ -95,7 +96,10 @@ public final class TransactionFence {
 	 * The token that the readers of each reader slot share, for as long as the slot is
 	 * used.
 	 */
-	private final Map<QuorumLease, ReaderSlotToken> readerSlotTokens = Collections.synchronizedMap(new WeakHashMap<>());
+	private final Map<QuorumLease, SharedToken> readerSlotTokens = Collections.synchronizedMap(new WeakHashMap<>());
+
+	/** The token of the latest term of each role, by the stored name of the role. */
+	private final Map<String, SharedToken> termTokens = new ConcurrentHashMap<>();
 
 	/**
 	 * Creates a fence for transactions in which all tenants share the fence table that is
@@ -310,8 +314,16 @@ public final class TransactionFence {
 		Map.Entry<String, Long> only = tokens.entrySet().iterator().next();
 		if (FenceTokenSelector.isReader(lease)) {
 			return check
-				.enterAsReader(this.readerSlotTokens.computeIfAbsent(FenceTokenSelector.readerSlots(lease).get(0),
-						(readerSlot) -> new ReaderSlotToken(only.getKey(), only.getValue())), passed);
+				.enterShared(this.readerSlotTokens.computeIfAbsent(FenceTokenSelector.readerSlots(lease).get(0),
+						(readerSlot) -> new SharedToken(only.getKey(), only.getValue())), passed);
+		}
+		if (state == Fence.State.ONE_OF_SEVERAL) {
+			// The transactions of a leader share their token as those of readers do
+			SharedToken latest = this.termTokens.merge(only.getKey(), new SharedToken(only.getKey(), only.getValue()),
+					(known, next) -> (known.value() >= next.value()) ? known : next);
+			if (latest.value() == only.getValue()) {
+				return check.enterShared(latest, passed);
+			}
 		}
 		return check.enter(state, only.getKey(), only.getValue(), passed);
 	}

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
@@ -237,6 +238,57 @@ class ReadWriteFenceTests {
 		meet(step);
 		joinAll(List.of(blocker, underBoth));
 		assertThat(paid()).isEqualTo(4);
+	}
+
+	@Test
+	void leaderWhoseFirstLockHasTakenTheSnapshotEntersATermThatWasPublishedSince() {
+		use("postgresql");
+		use(connections(""), TestTimeouts.LIMIT);
+		this.transactions.setIsolationLevelName("ISOLATION_REPEATABLE_READ");
+		// This name comes before that of a role
+		LockName first = LockName.of("2fa");
+		pay(leader(1));
+		pay(TenantDatabase.lease(first, 1));
+		CyclicBarrier step = new CyclicBarrier(2);
+		CompletableFuture<Void> blocker = inOtherThread(() -> run(TenantDatabase.lease(first, 1), () -> {
+			meet(step);
+			meet(step);
+		}));
+		meet(step);
+		Lease next = TenantDatabase.lease(first, 2);
+		CompletableFuture<Void> underBoth = inOtherThread(() -> under(next, () -> pay(leader(2))));
+		Await.until("the transaction waits at the row of its first lock", this::isWaiting);
+		pay(leader(2));
+		meet(step);
+		joinAll(List.of(blocker, underBoth));
+		assertThat(paid()).isEqualTo(4);
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.quorumlock.spring.transaction.TransactionFenceTests#isolationLevels")
+	void transactionsOfALeaderThatBeginTogetherOverlap(String product, String isolation) {
+		use(product);
+		use(connections(""), TestTimeouts.LIMIT);
+		this.transactions.setIsolationLevelName("ISOLATION_" + isolation);
+		for (int term = 1; term <= 5; term++) {
+			CyclicBarrier all = new CyclicBarrier(8);
+			joinAll(Stream.generate(leaders(term)).limit(8).map((leader) -> inOtherThread(() -> {
+				meet(all);
+				run(leader, () -> {
+					meet(all);
+					pay();
+				});
+			})).toList());
+		}
+		assertThat(paid()).isEqualTo(40);
+	}
+
+	private static Supplier<Lease> leaders(long token) {
+		return () -> leader(token);
+	}
+
+	private static Lease leader(long token) {
+		return TenantDatabase.lease(LockName.ofRole("accountant"), token);
 	}
 
 	@ParameterizedTest

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * {@link FenceSweep} deletes the row, at least a week after its token was raised.
  * <p>
  * A read-write lock has a further row for each reader slot. A reader enters the row of
- * its slot with a {@link ReaderSlotToken}, and a writer enters all {@link WriterRows}.
+ * its slot with a {@link SharedToken}, and a writer enters all {@link WriterRows}.
  * <p>
  * The statements for entering run on the application's thread, in the application's
  * transaction. The class is thread-safe. Its state only chooses which statement to try
@@ -280,7 +280,7 @@ public final class Fence {
 	}
 
 	/**
-	 * Returns the counter that numbers the publications of all {@link ReaderSlotToken}s.
+	 * Returns the counter that numbers the publications of all {@link SharedToken}s.
 	 */
 	AtomicLong publications() {
 		return this.publications;

@@ -41,7 +41,7 @@ public final class FenceCheck {
 	private final boolean wantsSavepoint;
 
 	/**
-	 * The last publication of a reader slot that the first statement, of any lock, will
+	 * The last publication of a shared token that the first statement, of any lock, will
 	 * see.
 	 */
 	private final long visible;
@@ -80,10 +80,10 @@ public final class FenceCheck {
 	}
 
 	/**
-	 * Enters all fence tables of a new transaction as a reader.
+	 * Enters all fence tables of a new transaction as a reader or a leader.
 	 * @see #enter(State, String, long, Collection)
 	 */
-	public Outcome enterAsReader(ReaderSlotToken token, Collection<FenceTable> passed) throws SQLException {
+	public Outcome enterShared(SharedToken token, Collection<FenceTable> passed) throws SQLException {
 		return enter(token.rowFor(this.fence, this.seconds, this.visible), passed);
 	}
 

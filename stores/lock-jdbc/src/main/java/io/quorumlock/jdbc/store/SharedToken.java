@@ -17,17 +17,18 @@ import io.quorumlock.jdbc.store.Fence.Outcome;
 import io.quorumlock.jdbc.store.Fence.State;
 
 /**
- * The token of a reader slot, with which all readers of an instance enter the
- * {@link Fence}. The first transaction <em>publishes</em> the token: it raises the row
- * and commits. After that, each transaction only takes a shared lock on the row.
+ * A token with which several transactions of an instance enter the {@link Fence} side by
+ * side: those of the readers of a slot, or those of a leader. The first transaction
+ * <em>publishes</em> the token: it raises the row and commits. After that, each
+ * transaction only takes a shared lock on the row.
  * <p>
- * Readers often begin at the same moment, but only one of them may raise the row. Raising
- * locks the row even if it has the token already, so a second reader would wait for the
- * whole transaction of the first. All readers of a slot must therefore use the same
- * object. It only chooses their statements, and the row alone decides the outcome.
- * Thread-safe.
+ * These transactions often begin at the same moment, but only one of them may raise the
+ * row. Raising locks the row even if it has the token already, so a second transaction
+ * would wait for the whole of the first. All transactions with the token must therefore
+ * use the same object. It only chooses their statements, and the row alone decides the
+ * outcome. Thread-safe.
  */
-public final class ReaderSlotToken {
+public final class SharedToken {
 
 	private final String name;
 
@@ -37,12 +38,17 @@ public final class ReaderSlotToken {
 	private final Map<List<String>, Publication> publications = new ConcurrentHashMap<>();
 
 	/**
-	 * Creates the token for one grant of a slot.
-	 * @param name the stored name of the slot
+	 * Creates the token for one grant of a slot, or for one term of a role.
+	 * @param name the stored name of the slot or the role
 	 */
-	public ReaderSlotToken(String name, long token) {
+	public SharedToken(String name, long token) {
 		this.name = name;
 		this.token = token;
+	}
+
+	/** Returns the token itself. */
+	public long value() {
+		return this.token;
 	}
 
 	/**
@@ -76,7 +82,7 @@ public final class ReaderSlotToken {
 						if (this.turn.tryLock(seconds, TimeUnit.SECONDS)) {
 							return;
 						}
-						throw new SQLTimeoutException("An earlier reader is still waiting at the fence");
+						throw new SQLTimeoutException("An earlier transaction is still waiting at the fence");
 					}
 					catch (InterruptedException ex) {
 						interrupted = true;
@@ -92,7 +98,7 @@ public final class ReaderSlotToken {
 
 	}
 
-	/** The row of the slot, for one attempt of one transaction. */
+	/** The row of the token, for one attempt of one transaction. */
 	private final class Row implements FenceRows {
 
 		private final Fence fence;
@@ -124,7 +130,7 @@ public final class ReaderSlotToken {
 		public Optional<Outcome> tryEnter(FenceTable table, String before, Connection connection) throws SQLException {
 			FenceTableCheck entry = entry(table, connection);
 			return Optional.ofNullable(Fence.compare(entry, this.fence.guard(entry, table, before), key(connection),
-					ReaderSlotToken.this.token));
+					SharedToken.this.token));
 		}
 
 		@Override
@@ -133,7 +139,7 @@ public final class ReaderSlotToken {
 			long number = publication.number.get();
 			if (isVisible(number)) {
 				Outcome outcome = Fence.compare(entry(table, connection), FenceGuard.NONE, key(connection),
-						ReaderSlotToken.this.token);
+						SharedToken.this.token);
 				if (outcome != null) {
 					return outcome;
 				}
@@ -155,8 +161,10 @@ public final class ReaderSlotToken {
 					return false;
 				}
 				FenceTableCheck entry = entry(table, connection);
-				Fence.raise(entry, FenceGuard.NONE, key(connection), ReaderSlotToken.this.token);
+				Fence.raise(entry, FenceGuard.NONE, key(connection), SharedToken.this.token);
 				entry.commit();
+				// A running transaction of a leader then need not raise the row either
+				this.fence.noteRaised(table.sql(), key(connection), SharedToken.this.token);
 				publication.number.set(this.fence.publications().incrementAndGet());
 				return true;
 			}
@@ -170,7 +178,7 @@ public final class ReaderSlotToken {
 		}
 
 		private String key(Connection connection) throws SQLException {
-			return NameColumnCodec.of(ReaderSlotToken.this.name, connection);
+			return NameColumnCodec.of(SharedToken.this.name, connection);
 		}
 
 	}
