@@ -27,6 +27,9 @@ class FairnessTests {
 
 	private static final LeaseRequest BUSY = LeaseRequest.of("orders", "busy");
 
+	/** A few round trips, and far less than the pause of a waiter in line. */
+	private static final Duration MOMENT = Duration.ofMillis(5);
+
 	private final World world = new World(1);
 
 	private final List<Long> tokens = new ArrayList<>();
@@ -115,6 +118,36 @@ class FairnessTests {
 			.isGreaterThan(clients.get(0).process().clock().wallMicros() + 60_000_000);
 		call.lease().release();
 		assertEvenShares(cluster, clients);
+	}
+
+	@Test
+	void waiterThatIsPassedOverTakesTheLowestToken() {
+		Cluster cluster = new Cluster(this.world, 1);
+		Call holder = askAndWait(cluster);
+		List<Call> tied = List.of(ask(cluster), ask(cluster));
+		cluster.pass(MOMENT);
+		release(cluster, holder);
+		int winner = (tied.get(0).result() != null) ? 0 : 1;
+		long token = tied.get(winner).lease().fencingToken().value();
+		release(cluster, tied.get(winner));
+		// The clock has advanced by thousands of tokens meanwhile
+		assertThat(tied.get(1 - winner).lease().fencingToken().value()).isBetween(token + 1, token + 1000);
+	}
+
+	/** Calls from a new instance. Calls at the same moment propose the same token. */
+	private static Call ask(Cluster cluster) {
+		return new Call(cluster.client(), BUSY, Duration.ofMinutes(1));
+	}
+
+	private static Call askAndWait(Cluster cluster) {
+		Call call = ask(cluster);
+		cluster.pass(MOMENT);
+		return call;
+	}
+
+	private static void release(Cluster cluster, Call call) {
+		call.lease().release();
+		cluster.pass(MOMENT);
 	}
 
 	private Cluster cluster(int nodes) {

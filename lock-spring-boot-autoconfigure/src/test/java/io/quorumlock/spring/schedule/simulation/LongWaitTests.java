@@ -125,6 +125,16 @@ class LongWaitTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void jobThatWaitsToSaveItsRunIsNotBlamedForHoldingTheLock() {
+		Instance instance = this.deployment.start(Reports.class);
+		this.deployment.runUntilNext("report");
+		this.deployment.store().refuseSaves(minutes(20));
+		this.deployment.runTo("08:22");
+		assertThat(this.deployment.executions()).hasSize(1);
+		assertThat(warnings(instance)).noneMatch((line) -> line.contains("holds that lock"));
+	}
+
+	@Test
 	void outageOfTheStoreIsNotBlamedOnTheApplication() {
 		Instance instance = this.deployment.start(Reports.class);
 		Lease lease = instance.call(() -> instance.bean(LockManager.class).acquire(LeaseRequest.of("report")));

@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.List;
 
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -32,6 +33,17 @@ class RunHistoryTests {
 				false);
 		assertThat(history.awaitingOvertakenRounds(Instant.ofEpochSecond(now)).runs()).extracting(HistoryEntry::outcome)
 			.containsExactly(Outcome.SUCCEEDED, Outcome.SUCCEEDED, shown, Outcome.SUCCEEDED);
+	}
+
+	@Test
+	void reportAddsItsRoundEvenIfALaterOneIsThere() {
+		HistoryEntry earlier = round(0, Duration.ofSeconds(1), Outcome.SUCCEEDED);
+		HistoryEntry missing = round(10, null, Outcome.RUNNING);
+		HistoryEntry later = round(20, null, Outcome.RUNNING);
+		RoundProgress.Counts counts = new RoundProgress.Counts(0, 0, 0, 0, 0);
+		RoundReport report = new RoundReport(missing, false, false, null, List.of(), counts);
+		RunHistory history = report.addTo(new RunHistory(List.of(later, earlier), false), Instant.ofEpochSecond(21));
+		assertThat(history.runs()).containsExactly(later, missing, earlier);
 	}
 
 	private static HistoryEntry round(long second, Duration duration, Outcome outcome) {

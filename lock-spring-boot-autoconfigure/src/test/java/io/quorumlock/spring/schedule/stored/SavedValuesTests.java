@@ -70,6 +70,12 @@ class SavedValuesTests {
 	}
 
 	@Test
+	void earlierVersionsDoNotTakeTheLabelForAPartOfTheInstance() {
+		String labeled = PauseScope.of("sync-east").label(new JobPause(NOW, null, "pod-1").text());
+		assertThat(JobPause.read(saved(labeled), NOW)).extracting(JobPause::instance).isEqualTo("pod-1");
+	}
+
+	@Test
 	void damagedValuesBreakNothing() {
 		for (int i = 0; i < 300; i++) {
 			assertThat(RunHistory.of(Optional.of(saved(anyText()))).runs()).isEmpty();

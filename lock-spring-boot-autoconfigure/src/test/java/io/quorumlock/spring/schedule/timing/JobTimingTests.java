@@ -249,6 +249,16 @@ class JobTimingTests {
 			.isNull();
 	}
 
+	/** After a loss of data, the history can know a later run than the last run. */
+	@Test
+	void timeThatIsInTheHistoryIsNotShownAsSkipped() {
+		JobView view = view(last("09:00:00", "09:00:00", "09:00:05", "11:00:00"),
+				past("10:00:00", Duration.ofSeconds(5), HistoryEntry.Outcome.SUCCEEDED));
+		JobTiming timing = new JobTiming(job(cron("0 0 * * * *"), OnMissed.SKIP), RunKind.SINGLE, view, null,
+				at("11:00:00"));
+		assertThat(timing.due(TaskCallReason.TICK).skipped()).isNull();
+	}
+
 	/** The job is due each hour, and its run of 09:00 took the given time. */
 	@ParameterizedTest(name = "{5}")
 	@CsvSource(delimiter = '|', textBlock = """
@@ -267,6 +277,14 @@ class JobTimingTests {
 				: view(last, before);
 		assertThat(new JobTiming(job(cron("0 0 * * * *"), OnMissed.RUN), RunKind.SINGLE, view, null, at(now))
 			.overdue(at(notBefore), Duration.ZERO)).isEqualTo(late);
+	}
+
+	@Test
+	void roundThatWasJustOvertakenIsShownAsRunning() {
+		JobView view = view(null, past("10:00:00", Duration.ofSeconds(1), HistoryEntry.Outcome.SUCCEEDED),
+				past("09:00:00", null, HistoryEntry.Outcome.CUT_SHORT));
+		assertThat(RunKind.ROUND.shown(view, at("10:00:02"))).extracting(HistoryEntry::outcome)
+			.containsExactly(HistoryEntry.Outcome.SUCCEEDED, HistoryEntry.Outcome.RUNNING);
 	}
 
 	@Test

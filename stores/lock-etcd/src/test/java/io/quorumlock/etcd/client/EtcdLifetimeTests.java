@@ -53,6 +53,7 @@ class EtcdLifetimeTests {
 	void shortProcessGetsTheLockThatAnotherHasLeftBehind() {
 		this.processes.leaveTheLockBehind();
 		System.out.println("The lock was free after " + this.processes.awaitTheLock());
+		assertThat(this.processes.sinceLeftBehind()).isGreaterThan(ShortProcesses.LEASE);
 	}
 
 	@Test

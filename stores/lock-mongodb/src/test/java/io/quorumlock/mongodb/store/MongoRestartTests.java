@@ -29,6 +29,7 @@ class MongoRestartTests {
 			processes.leaveTheLockBehind();
 			server.restart();
 			System.out.println("The lock was free after " + processes.awaitTheLock());
+			assertThat(processes.sinceLeftBehind()).isGreaterThan(ShortProcesses.LEASE);
 			assertThat(
 					server.client().getDatabase("shop").getCollection("lock_records").find(Filters.regex("_id", "^s")))
 				.isEmpty();

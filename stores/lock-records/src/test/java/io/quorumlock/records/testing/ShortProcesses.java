@@ -27,6 +27,9 @@ public final class ShortProcesses {
 
 	private final Supplier<RecordStore> stores;
 
+	/** When the process began that has left the lock behind. */
+	private long leftAt;
+
 	/**
 	 * Creates the processes.
 	 * @param stores returns a new client of the records, which has not been opened
@@ -37,7 +40,15 @@ public final class ShortProcesses {
 
 	/** Runs a process that ends while the store has to keep its lock. */
 	public void leaveTheLockBehind() {
-		Await.sparinglyUntil("a process has got the lock", () -> run(JOB.withMinHold(LEASE)));
+		Await.sparinglyUntil("a process has got the lock", () -> {
+			this.leftAt = System.nanoTime();
+			return run(JOB.withMinHold(LEASE));
+		});
+	}
+
+	/** Returns how long ago the process began that has left the lock behind. */
+	public Duration sinceLeftBehind() {
+		return Duration.ofNanos(System.nanoTime() - this.leftAt);
 	}
 
 	/** Runs processes until one gets the lock, and returns how long that has taken. */

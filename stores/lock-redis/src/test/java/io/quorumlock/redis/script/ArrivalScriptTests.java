@@ -52,6 +52,17 @@ class ArrivalScriptTests extends OnVotingServer {
 	}
 
 	@Test
+	void quarantineAlsoBeginsAgainOnAServerThatHasKeptData() {
+		redis.flushall();
+		run("run-0", 1, new Operation.QueryStatus(GUARD));
+		this.clock.advance(Duration.ofSeconds(1));
+		long restarted = status().incarnation();
+		this.clock.advance(Duration.ofSeconds(6));
+		arrive(7, 0, false);
+		assertThat(status().incarnation()).isNotEqualTo(restarted).isEqualTo(this.clock.micros());
+	}
+
+	@Test
 	void promotedServerWaitsOnceForTheDemotion() {
 		promote();
 		long first = emptiedSince(0);
