@@ -117,7 +117,9 @@ final class QueuedAttempt extends Attempt {
 	/**
 	 * Proposes a higher token after a node has dropped this attempt from its queue
 	 * because the token had become too low. It was the attempt's turn, so it takes the
-	 * lowest possible token, which puts it at the head of the queue again.
+	 * lowest token that it knows of, which puts it at the head of the queue again. If the
+	 * node has meanwhile granted the lock to a waiter from further back, that token is
+	 * too low as well, and the attempt joins the end of the queue.
 	 */
 	void passedOver(NodeMessage.Refused message) {
 		if (this.state != State.ASKING || message.token() != this.lease.token()
