@@ -99,11 +99,20 @@ class BlockTests {
 
 	@Test
 	void everyDependencyHasItsVersion() {
-		Matcher version = Pattern.compile("<version>.*</version>")
-			.matcher(Page.read(Page.ROOT.resolve("lock-bom/pom.xml")).text());
-		assertThat(version.find()).isTrue();
+		String shown = firstVersion("README.md");
+		String built = firstVersion("lock-bom/pom.xml");
+		// Between two releases, the pages keep the last one
+		if (shown.contains("-SNAPSHOT") || !built.contains("-SNAPSHOT")) {
+			assertThat(shown).isEqualTo(built);
+		}
 		assertThat(blocks().filter((block) -> block.text().contains("<groupId>io.quorumlock"))).isNotEmpty()
-			.allSatisfy((block) -> assertThat(block.text()).contains(version.group()));
+			.allSatisfy((block) -> assertThat(block.text()).contains(shown));
+	}
+
+	private static String firstVersion(String file) {
+		Matcher version = Pattern.compile("<version>.*</version>").matcher(Page.read(Page.ROOT.resolve(file)).text());
+		assertThat(version.find()).isTrue();
+		return version.group();
 	}
 
 	@ParameterizedTest
