@@ -21,6 +21,13 @@ jobs:
       - uses: actions/checkout@v4
         with:
           persist-credentials: false
+      # A published POM cannot be corrected.
+      - name: Check that the home of the project is this repository
+        run: |
+          if ! grep -qiF "<project.home>$GITHUB_SERVER_URL/$GITHUB_REPOSITORY</project.home>" pom.xml; then
+            echo "Set project.home in pom.xml to $GITHUB_SERVER_URL/$GITHUB_REPOSITORY." >&2
+            exit 1
+          fi
       # There is no cache, so that nothing from another run gets into a release.
       - uses: actions/setup-java@v4
         with:
