@@ -18,7 +18,8 @@ concurrency:
 jobs:
   ci:
     runs-on: ubuntu-24.04
-    timeout-minutes: 330
+    # The most that GitHub allows
+    timeout-minutes: 360
     env:
       # Each change passes the gate. All areas of the deep run follow every night, and on request.
       SCRIPT: ${{ (github.event_name == 'schedule' || github.event_name == 'workflow_dispatch') && '.ci/deep' || '.ci/run' }}
@@ -45,6 +46,8 @@ jobs:
           key: maven-${{ hashFiles('**/pom.xml') }}
           restore-keys: maven-
       - name: Run the gate or the deep run
+        # A step that runs out of time fails, so the reports are kept. A job that runs out of time is cancelled.
+        timeout-minutes: 350
         env:
           LOCAL_REPOSITORY: /root/.m2/repository
         run: $SCRIPT
