@@ -313,9 +313,8 @@ public final class TransactionFence {
 		}
 		Map.Entry<String, Long> only = tokens.entrySet().iterator().next();
 		if (FenceTokenSelector.isReader(lease)) {
-			return check
-				.enterShared(this.readerSlotTokens.computeIfAbsent(FenceTokenSelector.readerSlots(lease).get(0),
-						(readerSlot) -> new SharedToken(only.getKey(), only.getValue())), passed);
+			return check.enterShared(this.readerSlotTokens.computeIfAbsent(FenceTokenSelector.readerSlots(lease).get(0),
+					(readerSlot) -> new SharedToken(only.getKey(), only.getValue())), passed);
 		}
 		if (state == Fence.State.ONE_OF_SEVERAL) {
 			// The transactions of a leader share their token as those of readers do
