@@ -213,7 +213,11 @@ final class CandidateTracker {
 	}
 
 	boolean include(String instanceId) {
-		return all().stream().anyMatch((each) -> each.instanceId().equals(instanceId));
+		if (instanceId.equals(this.context.self())) {
+			return this.available.getAsBoolean();
+		}
+		Presence other = this.present.get(instanceId);
+		return other != null && other.campaigning() && now() - other.at() <= SILENCE_NANOS;
 	}
 
 	/**
