@@ -163,8 +163,6 @@ public final class SharedToken {
 				FenceTableCheck entry = entry(table, connection);
 				Fence.raise(entry, FenceGuard.NONE, key(connection), SharedToken.this.token);
 				entry.commit();
-				// A running transaction of a leader then need not raise the row either
-				this.fence.noteRaised(table.sql(), key(connection), SharedToken.this.token);
 				publication.number.set(this.fence.publications().incrementAndGet());
 				return true;
 			}
