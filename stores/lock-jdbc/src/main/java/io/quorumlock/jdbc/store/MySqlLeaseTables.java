@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -103,7 +104,8 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 
 	MySqlLeaseTables(Connection connection, Dialect dialect, String prefix, NodeRules rules) throws SQLException {
 		super(connection, dialect, prefix);
-		if (RECONNECTING.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()) {
+		if (RECONNECTING.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()
+				|| hasAutoReconnect(connection)) {
 			this.runner.bindToSession();
 		}
 		this.valueWriter = new MySqlValueWriter(this.runner, this.sql);
@@ -121,6 +123,19 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 					.map((change) -> change.replaceFirst("(\\w+)=(.*)",
 							"lock_name.$1 = if(" + APPLIES + ", $2, lock_name.$1)"))
 					.collect(Collectors.joining(", ")));
+	}
+
+	/** Asks MySQL's driver, because a pool may pass the option outside the URL. */
+	private static boolean hasAutoReconnect(Connection connection) {
+		try {
+			Connection driver = connection.unwrap(Connection.class);
+			return driver.getClass().getMethod("getProperties").invoke(driver) instanceof Properties options
+					&& options.getProperty("autoReconnect", "").matches("(?i)true|yes");
+		}
+		catch (SQLException | ReflectiveOperationException | RuntimeException ex) {
+			// Another driver, or a wrapper that hides it
+			return false;
+		}
 	}
 
 	@Override

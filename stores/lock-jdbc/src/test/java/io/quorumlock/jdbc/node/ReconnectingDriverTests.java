@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import javax.sql.DataSource;
 
+import com.mysql.cj.jdbc.MysqlDataSource;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
@@ -19,6 +20,8 @@ import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -53,13 +56,19 @@ class ReconnectingDriverTests {
 	}
 
 	/** After any failed statement, this driver reconnects without an exception. */
-	@Test
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
 	@Installed("mysqld")
-	void connectionThatMySqlHasRestoredAfterAFailedStatementIsReplaced() throws SQLException {
+	void connectionThatMySqlHasRestoredAfterAFailedStatementIsReplaced(boolean isInUrl) throws SQLException {
 		try (InstalledServer server = InstalledServer.mySql(NOT_DURABLE)) {
 			String url = server.url("locks");
 			List<Connection> opened = new CopyOnWriteArrayList<>();
-			DataSource source = recording(Databases.dataSource(url + "&autoReconnect=true"), opened);
+			MysqlDataSource driver = new MysqlDataSource();
+			driver.setUrl(isInUrl ? url + "&autoReconnect=true" : url);
+			if (!isInUrl) {
+				driver.setAutoReconnect(true);
+			}
+			DataSource source = recording(driver, opened);
 			try (DatabaseClient client = new DatabaseClient(source).connected()) {
 				status(client);
 				int before = opened.size();
