@@ -118,7 +118,7 @@ record FleetReport(List<Event> events, List<Notice> notices, List<Phase> phases,
 
 	private String figures(List<Phase> phases) {
 		List<Service> services = phases.stream()
-			.map((phase) -> Service.of(this.events, phase.from(), phase.until(), Duration.ZERO))
+			.map((phase) -> Service.of(this.events, phase.from(), phase.until(), Duration.ZERO, (time) -> true))
 			.toList();
 		// Roles and the job do not know when they were asked for
 		long[] waits = phases.stream()
