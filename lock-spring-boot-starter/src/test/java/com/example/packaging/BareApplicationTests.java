@@ -31,8 +31,9 @@ class BareApplicationTests {
 			return !name.endsWith(".jar") || STARTER.matcher(name).matches();
 		});
 		try (RedisServer redis = RedisServer.shared()) {
-			System.setProperty(BareApplication.ARGUMENTS, "--spring.application.name=shop --lock.nodes=" + redis.uri()
-					+ " --" + String.join(" --", TestTimeouts.properties()));
+			// The application.yml of the other tests would need a parser
+			System.setProperty(BareApplication.ARGUMENTS, "--spring.config.name=bare --spring.application.name=shop "
+					+ "--lock.nodes=" + redis.uri() + " --" + String.join(" --", TestTimeouts.properties()));
 			assertThat(OwnClassPath.call(classPath, BareApplication.class, "run")).isEqualTo("paid 42");
 		}
 		finally {
