@@ -102,7 +102,7 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private final List<String> acquireOrRelease;
 
-	private final List<String> acquireAndRead;
+	private final List<String> readAndAcquire;
 
 	private final PostgresValueWriter valueWriter;
 
@@ -130,8 +130,8 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			.replace("lock_name l on l.name = q.name",
 					"lateral (select * from lock_name k where k.name = q.name limit 1) l on true")
 				+ " order by q.place";
-		this.acquireAndRead = IntStream.range(0, ROWS.size())
-			.mapToObj((i) -> this.acquireOrRelease.get(i) + "; " + ((i == 0) ? this.sql.read : readAll))
+		this.readAndAcquire = IntStream.range(0, ROWS.size())
+			.mapToObj((i) -> ((i == 0) ? this.sql.read : readAll) + "; " + this.acquireOrRelease.get(i))
 			.toList();
 		ValueTableCheck table = new ValueTableCheck(this.runner);
 		this.valueWriter = new PostgresValueWriter(this.runner, this.sql, table);
@@ -279,22 +279,30 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				: requests;
 	}
 
-	/** The driver sends both statements before it waits for an answer. */
+	/**
+	 * The driver sends both statements before it waits for an answer, so they are one
+	 * transaction. The read comes first, because the merged statement also locks the rows
+	 * that it refuses. Otherwise the instances that ask for a job's lock would plan and
+	 * run their reads one after the other, and the holder would wait behind them.
+	 */
 	@Override
 	public List<StoredState> acquireOrRead(List<Operation> acquires, long connection) throws SQLException {
 		MergedStatementParameters rows = new MergedStatementParameters(acquires, this.runner);
-		List<Object> values = values(rows, connection);
+		List<Object> values = new ArrayList<>();
 		values.add((acquires.size() == 1) ? rows.names[0] : rows.names);
 		values.add(rows.session);
-		SqlCall call = this.runner.prepare(this.acquireAndRead.get(Math.min(acquires.size(), ROWS.size()) - 1),
+		values.addAll(values(rows, connection));
+		SqlCall call = this.runner.prepare(this.readAndAcquire.get(Math.min(acquires.size(), ROWS.size()) - 1),
 				values.toArray());
 		call.execute();
-		Statement statement = call.statement();
-		if (statement.getUpdateCount() >= acquires.size()) {
+		List<StoredState> before = PlainSql.readAll(call.statement().getResultSet(), this::state);
+		call.statement().getMoreResults();
+		int granted = call.statement().getUpdateCount();
+		if (granted >= acquires.size()) {
 			return List.of();
 		}
-		statement.getMoreResults();
-		return PlainSql.readAll(statement.getResultSet(), this::state);
+		return (granted == 0) ? before
+				: readAll(acquires.stream().map(Operation::name).toList(), acquires.get(0).session());
 	}
 
 	private static List<Object> values(MergedStatementParameters rows, long connection) {
