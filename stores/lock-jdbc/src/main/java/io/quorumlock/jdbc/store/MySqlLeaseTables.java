@@ -125,7 +125,10 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 					.collect(Collectors.joining(", ")));
 	}
 
-	/** Asks MySQL's driver, because a pool may pass the option outside the URL. */
+	/**
+	 * Asks MySQL's driver, because a pool may pass the option outside the URL. The URL is
+	 * checked as well, because a wrapper may hide the driver.
+	 */
 	private static boolean hasAutoReconnect(Connection connection) {
 		try {
 			Connection driver = connection.unwrap(Connection.class);
