@@ -310,6 +310,13 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	}
 
 	@Override
+	public Map<SessionId, SessionRecord> readSessions(List<SessionId> ids) {
+		Map<SessionId, SessionRecord> found = new HashMap<>();
+		ids.forEach((id) -> found.computeIfAbsent(id, this::session));
+		return found;
+	}
+
+	@Override
 	public void add(String name) throws SQLException {
 		requireWritable();
 		if (!this.versions.containsKey(name)) {

@@ -4,6 +4,7 @@ import java.io.Serial;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -98,6 +99,11 @@ final class StatementSteps implements LeaseTables {
 	@Override
 	public @Nullable SessionRecord session(SessionId id) throws SQLException {
 		return step(() -> this.database.session(id));
+	}
+
+	@Override
+	public Map<SessionId, SessionRecord> readSessions(List<SessionId> ids) throws SQLException {
+		return step(() -> this.database.readSessions(ids));
 	}
 
 	@Override

@@ -264,6 +264,12 @@ final class LeaseStatements {
 		return this.read.replace(ONE_ROW, columns + ONE_ROW) + joins;
 	}
 
+	/** Returns the query of {@link #session} for several sessions. */
+	static String sessions(int count) {
+		return "select " + session("s", "one") + " from lock_session s where s.id in "
+				+ NameBatches.placeholders(count);
+	}
+
 	/** Returns an insert of empty rows for a table {@code q} of names. */
 	String addNames(String names) {
 		return ADD_NAME + "select q.name" + this.emptyRow + " from " + names;

@@ -2,6 +2,7 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -55,6 +56,9 @@ public interface LeaseTables {
 
 	/** Reads a session, which may have expired. Returns {@code null} if it has no row. */
 	@Nullable SessionRecord session(SessionId id) throws SQLException;
+
+	/** Reads those of several sessions that have a row, in one statement. */
+	Map<SessionId, SessionRecord> readSessions(List<SessionId> ids) throws SQLException;
 
 	boolean listens(String replyChannel) throws SQLException;
 
@@ -197,8 +201,8 @@ public interface LeaseTables {
 	 * Grants the names that are free, and reads the rows if any name is not, in one round
 	 * trip if the database can do that.
 	 * @param acquires requests as for {@link #acquireOrRelease}
-	 * @return the state of each name afterwards, or an empty list if all are known to be
-	 * granted
+	 * @return the state of each name, with the grants that were made, or an empty list if
+	 * all are known to be granted
 	 */
 	default List<StoredState> acquireOrRead(List<Operation> acquires, long connection) throws SQLException {
 		return acquireOrRelease(acquires, connection).isEmpty() ? List.of()

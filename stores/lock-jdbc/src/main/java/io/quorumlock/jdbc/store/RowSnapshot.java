@@ -29,6 +29,8 @@ final class RowSnapshot implements NodeState {
 
 	private NameRecord record;
 
+	private boolean hasLookedUpSession;
+
 	RowSnapshot(SessionLookups lookups, StoredState state, @Nullable SessionId asking) {
 		this.lookups = lookups;
 		this.record = state.name().record();
@@ -89,10 +91,18 @@ final class RowSnapshot implements NodeState {
 		}
 	}
 
+	/**
+	 * A release usually needs one more session than came with the row. A decision that
+	 * needs a second one tends to look at the whole queue, which is then read at once.
+	 */
 	@Override
 	public @Nullable SessionRecord session(SessionId id) {
 		if (!this.sessions.containsKey(id)) {
 			try {
+				if (this.hasLookedUpSession) {
+					this.lookups.prefetch(this.record.queue().stream().map(NameRecord.Waiter::session).toList());
+				}
+				this.hasLookedUpSession = true;
 				this.sessions.put(id, this.lookups.session(id));
 			}
 			catch (SQLException ex) {

@@ -42,6 +42,15 @@ final class SessionLookups {
 		return this.sessions.get(id);
 	}
 
+	/** Reads sessions together, before they are asked for one by one. */
+	void prefetch(List<SessionId> ids) throws SQLException {
+		List<SessionId> unread = ids.stream().distinct().filter((id) -> !this.sessions.containsKey(id)).toList();
+		if (unread.size() > 1) {
+			Map<SessionId, SessionRecord> found = this.tables.readSessions(unread);
+			unread.forEach((id) -> this.sessions.put(id, found.get(id)));
+		}
+	}
+
 	boolean listens(String replyChannel) throws SQLException {
 		Boolean listens = this.listening.get(replyChannel);
 		if (listens == null) {

@@ -220,12 +220,22 @@ public class SqlLeaseTables implements LeaseTables {
 
 	@Override
 	public @Nullable SessionRecord session(SessionId id) throws SQLException {
-		try (ResultSet row = this.runner.prepare(this.sql.session, id.reveal()).executeQuery()) {
+		return sessionsOf(this.runner.prepare(this.sql.session, id.reveal())).get(id);
+	}
+
+	@Override
+	public Map<SessionId, SessionRecord> readSessions(List<SessionId> ids) throws SQLException {
+		Object[] values = ids.stream().map(SessionId::reveal).toArray();
+		return sessionsOf(this.runner.prepareOnce(LeaseStatements.sessions(ids.size()), values));
+	}
+
+	private static Map<SessionId, SessionRecord> sessionsOf(SqlCall query) throws SQLException {
+		try (ResultSet row = query.executeQuery()) {
 			Map<SessionId, SessionRecord> found = new HashMap<>();
-			if (row.next()) {
+			while (row.next()) {
 				NodeRowMapper.readSession(row, "one", found);
 			}
-			return found.get(id);
+			return found;
 		}
 	}
 
