@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
@@ -185,9 +186,12 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				Leadership other = real.campaign("other");
 				Await.until("the other role is led", other::isLeader);
 				fetchAndHold(context, () -> real.campaign("orders"));
+				// The container would end the JVM if an assertion failed in the listener
+				List<String> late = new CopyOnWriteArrayList<>();
 				this.inbox.during = (message) -> {
-					assertThat(orders.term()).isPresent();
-					assertThat(other.term()).isPresent();
+					if (orders.term().isEmpty() || other.term().isEmpty()) {
+						late.add(message);
+					}
 				};
 				ContainerControl control = thread(context).control();
 				CompletableFuture<?> asked = switch (cause) {
@@ -201,6 +205,7 @@ class RabbitListenersTests extends AbstractBrokerTests {
 				this.released.complete(null);
 				asked.join();
 				Await.until("the term ends", () -> !orders.isLeader());
+				assertThat(late).as("the messages that began after a term had ended").isEmpty();
 				assertThat(this.inbox.handled).containsExactly(FETCHED);
 			});
 	}
