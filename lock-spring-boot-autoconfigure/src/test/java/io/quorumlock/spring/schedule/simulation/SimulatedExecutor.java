@@ -172,7 +172,19 @@ class SimulatedExecutor extends AbstractExecutorService implements ScheduledExec
 				super.run();
 			}
 			else if (!isShutdown() && runAndReset() && !isShutdown()) {
-				plan(this.next.applyAsLong(this.at));
+				repeat(this.next.applyAsLong(this.at));
+			}
+		}
+
+		/** An overdue repetition is queued before its thread takes the next task. */
+		private void repeat(long time) {
+			if (time < SimulatedExecutor.this.process.nanos()) {
+				this.at = time;
+				SimulatedExecutor.this.waiting.add(this);
+				SimulatedExecutor.this.due.add(this);
+			}
+			else {
+				plan(time);
 			}
 		}
 
