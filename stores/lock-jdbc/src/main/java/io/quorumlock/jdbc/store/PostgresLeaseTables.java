@@ -102,7 +102,8 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 
 	private final List<String> acquireOrRelease;
 
-	private final List<String> readAndAcquire;
+	/** The merged statement with a read, which for one name comes first. */
+	private final List<String> acquireAndRead;
 
 	private final PostgresValueWriter valueWriter;
 
@@ -130,8 +131,9 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 			.replace("lock_name l on l.name = q.name",
 					"lateral (select * from lock_name k where k.name = q.name limit 1) l on true")
 				+ " order by q.place";
-		this.readAndAcquire = IntStream.range(0, ROWS.size())
-			.mapToObj((i) -> ((i == 0) ? this.sql.read : readAll) + "; " + this.acquireOrRelease.get(i))
+		this.acquireAndRead = IntStream.range(0, ROWS.size())
+			.mapToObj((i) -> (i == 0) ? this.sql.read + "; " + this.acquireOrRelease.get(i)
+					: this.acquireOrRelease.get(i) + "; " + readAll)
 			.toList();
 		ValueTableCheck table = new ValueTableCheck(this.runner);
 		this.valueWriter = new PostgresValueWriter(this.runner, this.sql, table);
@@ -279,30 +281,43 @@ public class PostgresLeaseTables extends SqlLeaseTables {
 				: requests;
 	}
 
-	/**
-	 * The driver sends both statements before it waits for an answer, so they are one
-	 * transaction. The read comes first, because the merged statement also locks the rows
-	 * that it refuses. Otherwise the instances that ask for a job's lock would plan and
-	 * run their reads one after the other, and the holder would wait behind them.
-	 */
+	/** The driver sends both statements before it waits for an answer. */
 	@Override
 	public List<StoredState> acquireOrRead(List<Operation> acquires, long connection) throws SQLException {
 		MergedStatementParameters rows = new MergedStatementParameters(acquires, this.runner);
-		List<Object> values = new ArrayList<>();
-		values.add((acquires.size() == 1) ? rows.names[0] : rows.names);
+		if (acquires.size() == 1) {
+			return readAndAcquire(rows, connection);
+		}
+		List<Object> values = values(rows, connection);
+		values.add(rows.names);
 		values.add(rows.session);
-		values.addAll(values(rows, connection));
-		SqlCall call = this.runner.prepare(this.readAndAcquire.get(Math.min(acquires.size(), ROWS.size()) - 1),
+		SqlCall call = this.runner.prepare(this.acquireAndRead.get(Math.min(acquires.size(), ROWS.size()) - 1),
 				values.toArray());
 		call.execute();
-		List<StoredState> before = PlainSql.readAll(call.statement().getResultSet(), this::state);
-		call.statement().getMoreResults();
-		int granted = call.statement().getUpdateCount();
-		if (granted >= acquires.size()) {
+		Statement statement = call.statement();
+		if (statement.getUpdateCount() >= acquires.size()) {
 			return List.of();
 		}
-		return (granted == 0) ? before
-				: readAll(acquires.stream().map(Operation::name).toList(), acquires.get(0).session());
+		statement.getMoreResults();
+		return PlainSql.readAll(statement.getResultSet(), this::state);
+	}
+
+	/**
+	 * Reads one name before it is asked for. The merged statement also locks a row that
+	 * it refuses, until both statements have ended. In the other order, the instances
+	 * that ask for a job's lock would plan and run their reads one after the other, and
+	 * the holder would wait behind them. Several names are read afterwards, because the
+	 * read has to show which of them were granted.
+	 */
+	private List<StoredState> readAndAcquire(MergedStatementParameters row, long connection) throws SQLException {
+		List<Object> values = new ArrayList<>(List.of(row.names[0], row.session));
+		values.addAll(values(row, connection));
+		SqlCall call = this.runner.prepare(this.acquireAndRead.get(0), values.toArray());
+		call.execute();
+		Statement statement = call.statement();
+		List<StoredState> before = PlainSql.readAll(statement.getResultSet(), this::state);
+		statement.getMoreResults();
+		return (statement.getUpdateCount() > 0) ? List.of() : before;
 	}
 
 	private static List<Object> values(MergedStatementParameters rows, long connection) {

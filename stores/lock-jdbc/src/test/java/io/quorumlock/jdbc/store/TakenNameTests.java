@@ -27,6 +27,8 @@ class TakenNameTests {
 
 	private static final SessionId ASKER = new SessionId("asker");
 
+	private static final String RELEASE = "update lock_name set session_id = null, lease = null where name = 'a'";
+
 	private final PostgresDatabase database = PostgresDatabase.create();
 
 	private Connection own;
@@ -68,8 +70,17 @@ class TakenNameTests {
 	}
 
 	@Test
-	void nameThatIsGrantedAfterTheReadIsNotReportedAsTaken() throws Exception {
-		PlainSql.execute(this.other, "update lock_name set session_id = null, lease = null where name = 'a'");
+	void nameThatIsReleasedMeanwhileIsGranted() throws Exception {
+		PlainSql.execute(this.other, RELEASE);
+		FutureTask<List<StoredState>> states = askUntilBlocked("a");
+		this.other.commit();
+		assertThat(states.get()).isEmpty();
+		assertThat(owners(this.tables.readAll(List.of("a"), ASKER))).containsExactly(ASKER);
+	}
+
+	@Test
+	void statesOfSeveralNamesShowWhichOneWasGranted() throws Exception {
+		PlainSql.execute(this.other, RELEASE);
 		FutureTask<List<StoredState>> states = askUntilBlocked("a", "b");
 		this.other.commit();
 		assertThat(owners(states.get())).containsExactly(ASKER, HOLDER);
