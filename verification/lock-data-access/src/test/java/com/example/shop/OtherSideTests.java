@@ -23,6 +23,8 @@ import com.example.shop.model.Task;
 import com.example.shop.model.Vehicle;
 import org.hibernate.Hibernate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -199,6 +201,20 @@ class OtherSideTests extends ShopCase {
 			otherHolder("update badge set member_id = null where id = 2");
 			locked(() -> see(member.badge == null));
 		})).containsExactly("true");
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 2 })
+	void oneToOneThatTheRequestHasClearedIsSetByAnotherHolder(long badge) {
+		assertThat(assertRefreshed(() -> {
+			Member member = find(Member.class, 1);
+			transaction(() -> {
+				member.badge.member = null;
+				member.badge = null;
+			});
+			otherHolder("update badge set member_id = 1 where id = " + badge);
+			locked(() -> see((member.badge != null) ? member.badge.id : null));
+		})).containsExactly(String.valueOf(badge));
 	}
 
 	/**

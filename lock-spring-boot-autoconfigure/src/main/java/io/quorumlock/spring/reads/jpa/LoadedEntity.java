@@ -189,12 +189,27 @@ final class LoadedEntity {
 		if (this.values.isSame(attribute.type(), current(attribute), stored)) {
 			return true;
 		}
-		return !isTakenAway(attribute) && (this.values.isSame(attribute.type(), loaded(attribute), stored)
+		EntityKey removed = savedRemoval(attribute);
+		if (isTakenAway(attribute) || (removed != null && removed.equals(this.values.keyOf(stored))
+				&& this.refresh.isChanged(removed, Part.FOREIGN_KEY))) {
+			return false;
+		}
+		return this.values.isSame(attribute.type(), loaded(attribute), stored)
 				|| Stream.of(loaded(attribute), stored)
 					.map(this.values::keyOf)
 					.allMatch((target) -> target == null || ((wrote(new UnsavedAttribute(attribute.root().path()))
 							|| this.refresh.wrote(target, Part.ROW, 0))
-							&& !this.refresh.isChanged(target, Part.FOREIGN_KEY))));
+							&& !this.refresh.isChanged(target, Part.FOREIGN_KEY)));
+	}
+
+	/**
+	 * Returns the former target of a {@code mappedBy} side that the session has cleared,
+	 * if it has saved the owning side. The loaded state still has that target.
+	 */
+	private @Nullable EntityKey savedRemoval(EntityAttribute attribute) {
+		EntityKey former = (isInverse(attribute) && current(attribute) == null) ? this.values.keyOf(loaded(attribute))
+				: null;
+		return (former != null && this.refresh.wrote(former, Part.FOREIGN_KEY, 0)) ? former : null;
 	}
 
 	/** Returns whether another holder has moved or deleted the target of the entity. */
@@ -247,7 +262,7 @@ final class LoadedEntity {
 
 	private boolean hasPendingChange(EntityAttribute attribute) {
 		return !this.refresh.values(false).isSame(attribute.type(), loaded(attribute), current(attribute))
-				&& !isTakenAway(attribute);
+				&& !isTakenAway(attribute) && savedRemoval(attribute) == null;
 	}
 
 	/** Lets the entity derive its transient state again, as after any load. */
