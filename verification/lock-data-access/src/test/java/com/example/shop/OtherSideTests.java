@@ -24,6 +24,7 @@ import com.example.shop.model.Vehicle;
 import org.hibernate.Hibernate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -215,6 +216,22 @@ class OtherSideTests extends ShopCase {
 			otherHolder("update badge set member_id = 1 where id = " + badge);
 			locked(() -> see((member.badge != null) ? member.badge.id : null));
 		})).containsExactly(String.valueOf(badge));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, false", "2, true" })
+	void orderOfLoadingDecidesWhetherAOneToOneCanMoveWithOrWithoutALock(long loadedFirst, boolean fails) {
+		for (boolean locking : new boolean[] { false, true }) {
+			assertThat(run(locking, () -> {
+				find(Badge.class, loadedFirst);
+				Member member = find(Member.class, 1);
+				locked(() -> {
+					member.badge.member = null;
+					member.badge = find(Badge.class, 2);
+					member.badge.member = member;
+				});
+			}).hasFailedAtUniqueUpdate()).isEqualTo(fails);
+		}
 	}
 
 	/**

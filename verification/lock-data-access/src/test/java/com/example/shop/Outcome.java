@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 
 import jakarta.persistence.OptimisticLockException;
+import org.hibernate.exception.ConstraintViolationException;
 
 import org.springframework.dao.ConcurrencyFailureException;
 
@@ -44,6 +45,16 @@ public record Outcome(List<String> rows, List<String> seen, RuntimeException fai
 	/** Returns whether the program was told that its data is outdated. */
 	public boolean isRefused() {
 		return this.failure instanceof ConcurrencyFailureException || this.failure instanceof OptimisticLockException;
+	}
+
+	/**
+	 * Returns whether an update has repeated a unique value. Hibernate updates rows in
+	 * the order in which it has loaded them, so that order decides whether a one-to-one
+	 * association can move to another row in one flush.
+	 */
+	public boolean hasFailedAtUniqueUpdate() {
+		return this.failure != null && this.failure.getCause() instanceof ConstraintViolationException violation
+				&& "23505".equals(violation.getSQLState()) && String.valueOf(violation.getSQL()).startsWith("update ");
 	}
 
 	private String failureName() {

@@ -35,13 +35,25 @@ record Verdict(Program program, List<String> faults, boolean completed) {
 			without.add(new Run(program, false, Prices.ignored()).toEnd());
 			with.add(new Run(program, true, Prices.ignored()).toEnd());
 			for (Outcome actual : with) {
-				if (without.stream().anyMatch((expected) -> actual.differencesFrom(expected).isEmpty())) {
+				if (without.stream().anyMatch((expected) -> isAlike(program, actual, expected))) {
 					return judge(program, actual, List.of(), actual.failure() == null);
 				}
 			}
 		}
 		return judge(program, with.get(0), with.get(0).differencesFrom(without.get(0)),
 				without.get(0).failure() == null);
+	}
+
+	/**
+	 * A race is compared with a fresh persistence context, which loads the entities in
+	 * another order. After the same values, only one of the two may therefore
+	 * {@linkplain Outcome#hasFailedAtUniqueUpdate fail at a unique key}.
+	 */
+	private static boolean isAlike(Program program, Outcome actual, Outcome expected) {
+		boolean differsInOrder = (actual.hasFailedAtUniqueUpdate() && expected.failure() == null)
+				|| (expected.hasFailedAtUniqueUpdate() && actual.failure() == null);
+		return actual.differencesFrom(expected).isEmpty()
+				|| (program.race() && differsInOrder && actual.seen().equals(expected.seen()));
 	}
 
 	private static Verdict judge(Program program, Outcome actual, List<String> differences, boolean completed) {
