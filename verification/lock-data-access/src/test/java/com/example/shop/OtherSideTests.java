@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 
@@ -171,6 +172,29 @@ class OtherSideTests extends ShopCase {
 	void manyToOneWithAJoinTableIsMoved() {
 		assertUnchanged(() -> find(Depot.class, 1).repairs,
 				() -> find(Vehicle.class, 1).workshop = find(Depot.class, 2));
+	}
+
+	@Test
+	void manyToOneWithAJoinTableIsListedTwice() {
+		assertUnnoticed(() -> {
+			Depot depot = find(Depot.class, 2);
+			Hibernate.initialize(depot.repairs);
+			transaction(() -> {
+				Vehicle vehicle = find(Vehicle.class, 1);
+				vehicle.workshop = depot;
+				depot.repairs.addAll(List.of(vehicle, vehicle));
+			});
+			locked(() -> see(depot.repairs.size()));
+		});
+	}
+
+	@Test
+	void childLeavesAMapInWhichAnotherChildHasAnOutdatedKey() {
+		assertUnnoticed(() -> {
+			transaction(() -> course().lessonsByTitle.get("x").title = "z");
+			locked(() -> course().lessonsByTitle.remove("y").course = null);
+			locked(() -> see(new TreeSet<>(course().lessonsByTitle.keySet())));
+		});
 	}
 
 	@Test
