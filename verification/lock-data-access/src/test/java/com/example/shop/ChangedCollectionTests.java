@@ -18,10 +18,13 @@ import com.example.shop.model.Pupil;
 import com.example.shop.model.Review;
 import com.example.shop.model.Shelf;
 import com.example.shop.model.Stop;
+import com.example.shop.model.Task;
 import com.example.shop.model.Team;
 import com.example.shop.model.Vendor;
 import org.hibernate.Hibernate;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -264,6 +267,21 @@ class ChangedCollectionTests extends ShopCase {
 				if (lines.size() < 4) {
 					lines.add(new Line(5, cart()));
 				}
+			});
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 1, 3 })
+	void childThatMovesToAKeptListIsNotDeletedAsAnOrphan(long id) {
+		assertCountedOrRefused("select count(*) from task", List.of("3"), () -> {
+			List<Task> kept = cart().tasks;
+			Hibernate.initialize(kept);
+			otherHolder("insert into task (id, due, cart_id) values (3, 9, 1)");
+			locked(() -> {
+				Task task = find(Task.class, id);
+				task.cart.tasks.remove(task);
+				kept.add(task);
 			});
 		});
 	}

@@ -2,6 +2,7 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.CollectionEntry;
 import org.hibernate.engine.spi.CollectionKey;
 import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.persister.collection.CollectionPersister;
@@ -235,7 +237,8 @@ final class CollectionUpdate {
 
 	/**
 	 * Returns whether the former collection has got a change that Hibernate would have
-	 * saved. A {@code mappedBy} collection only saves new elements and deletes orphans.
+	 * saved. A {@code mappedBy} collection only saves new elements, deletes orphans, and
+	 * keeps its elements from being deleted as orphans.
 	 */
 	private boolean hasUnsavedChange(List<Element> original) {
 		if (!this.role.isInverse() || this.role.hasIndex()) {
@@ -247,9 +250,32 @@ final class CollectionUpdate {
 		return current.stream()
 			.anyMatch((each) -> !had.contains(this.elements.values().keyOf(each.value()))
 					&& !this.session.contains(each.value()))
-				|| (this.role.hasOrphanDelete() && original.stream()
+				|| (this.role.hasOrphanDelete() && (hasGainedOrphan(original, current) || original.stream()
 					.anyMatch((each) -> !has.contains(this.elements.values().keyOf(each.value()))
-							&& this.session.contains(each.value())));
+							&& this.session.contains(each.value()))));
+	}
+
+	private boolean hasGainedOrphan(List<Element> original, List<Element> current) {
+		Map<EntityKey, Integer> before = this.elements.frequencies(original);
+		Map<EntityKey, Integer> added = this.elements.frequencies(current);
+		added.entrySet().removeIf((each) -> each.getValue() <= before.getOrDefault(each.getKey(), 0));
+		return !added.isEmpty() && !Collections.disjoint(added.keySet(), orphans());
+	}
+
+	/**
+	 * Returns the entities that have left the collections of this role since the flush.
+	 */
+	private Set<EntityKey> orphans() {
+		Set<EntityKey> saved = new HashSet<>();
+		Set<EntityKey> held = new HashSet<>();
+		this.refresh.context().forEachCollectionEntry((collection, entry) -> {
+			if (entry.getLoadedPersister() == this.role && collection.wasInitialized() && entry.getSnapshot() != null) {
+				saved.addAll(this.elements.keys(this.elements.of(entry.getSnapshot())));
+				held.addAll(this.elements.keys(this.elements.of(collection)));
+			}
+		}, false);
+		saved.removeAll(held);
+		return saved;
 	}
 
 	/** Gives a collection a new entry, and with it a new snapshot. */
