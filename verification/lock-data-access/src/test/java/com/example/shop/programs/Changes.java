@@ -1,5 +1,6 @@
 package com.example.shop.programs;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -156,26 +157,26 @@ record Changes(Choices choose, boolean careful, boolean keeping) {
 	}
 
 	/**
-	 * An outdated set or map ignores the addition of what it has already. That is a read
-	 * of the outdated object, which nothing can notice, so the entity's own one gets the
-	 * addition too.
+	 * An outdated set or map ignores the addition of what it has already, and so does
+	 * {@link Links} for an indexed list. That is a read of the outdated object, which
+	 * nothing can notice, so the entity's own one gets the addition too.
 	 */
 	private static Change repeatedIfIgnored(Slot slot, Change change) {
 		return (run, entity, value) -> {
 			Object current = slot.attribute().get(entity);
-			Object before = (value == current) ? null : copyOfSetOrMap(value);
+			Object before = (value == current) ? null : copy(value);
 			change.apply(run, entity, value);
-			if (before != null && before.equals(copyOfSetOrMap(value))) {
+			if (before != null && before.equals(copy(value))) {
 				change.apply(run, entity, current);
 			}
 		};
 	}
 
-	private static Object copyOfSetOrMap(Object value) {
+	private static Object copy(Object value) {
 		if (value instanceof Map<?, ?> map) {
 			return new HashMap<>(map);
 		}
-		return (value instanceof Set<?> set) ? new HashSet<>(set) : null;
+		return (value instanceof Set<?> set) ? new HashSet<>(set) : new ArrayList<>(Links.elements(value));
 	}
 
 	private static Step change(Slot slot, boolean kept, String text, Change change) {

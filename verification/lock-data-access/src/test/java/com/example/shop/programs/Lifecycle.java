@@ -31,8 +31,10 @@ record Lifecycle(Choices choose) {
 	}
 
 	static Step remove(Variable variable) {
-		return Step.of("remove(" + variable + ")",
-				(run) -> run.with(variable, (entity) -> run.inTransaction(() -> run.entities.remove(entity))));
+		return Step.of("remove(" + variable + ")", (run) -> run.with(variable, (entity) -> {
+			run.inTransaction(() -> run.entities.remove(entity));
+			run.evictCollections();
+		}));
 	}
 
 	private static Step merge(Variable variable, boolean detached) {

@@ -86,6 +86,9 @@ record Reads(Choices choose) {
 		return Step.of(owner + " = query " + clauses, (run) -> query(run, owner.type(), clauses).forEach((entity) -> {
 			run.assign(owner, entity);
 			run.prices.fetched(entity, slot.attribute());
+			if (!condition.isEmpty()) {
+				run.evictCollections();
+			}
 			// A pending addition can later make a part look like the whole
 			run.prices.compareWithRows(run.shop);
 		}));

@@ -13,6 +13,7 @@ import com.example.shop.Outcome;
 import com.example.shop.Shop;
 import jakarta.persistence.EntityManager;
 import org.hibernate.Hibernate;
+import org.hibernate.SessionFactory;
 import org.hibernate.engine.spi.SessionImplementor;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -97,6 +98,14 @@ final class Run {
 			.toList();
 		this.entities.clear();
 		loaded.forEach((each) -> this.entities.find(each.type(), each.id()));
+	}
+
+	/**
+	 * Does what an application has to do after a fetch of a part of a collection, or
+	 * after the removal of an element alone. Hibernate's cache is wrong after both.
+	 */
+	void evictCollections() {
+		this.shop.factory().unwrap(SessionFactory.class).getCache().evictCollectionData();
 	}
 
 	void assign(Variable variable, Object entity) {
