@@ -24,7 +24,7 @@ import com.example.shop.model.Vendor;
 import org.hibernate.Hibernate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -272,8 +272,8 @@ class ChangedCollectionTests extends ShopCase {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 1, 3 })
-	void childThatMovesToAKeptListIsNotDeletedAsAnOrphan(long id) {
+	@CsvSource({ "1, false", "3, false", "1, true", "3, true" })
+	void childThatMovesToAKeptListIsNotDeletedAsAnOrphan(long id, boolean queries) {
 		assertCountedOrRefused("select count(*) from task", List.of("3"), () -> {
 			List<Task> kept = cart().tasks;
 			Hibernate.initialize(kept);
@@ -282,6 +282,9 @@ class ChangedCollectionTests extends ShopCase {
 				Task task = find(Task.class, id);
 				task.cart.tasks.remove(task);
 				kept.add(task);
+				if (queries) {
+					this.entities.createQuery("from Task", Task.class).getResultList();
+				}
 			});
 		});
 	}
