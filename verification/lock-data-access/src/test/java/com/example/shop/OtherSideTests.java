@@ -242,6 +242,33 @@ class OtherSideTests extends ShopCase {
 		})).containsExactly(String.valueOf(badge));
 	}
 
+	@Test
+	void pendingRemovalOfAOneToOneIsKeptAfterAnEarlierWrite() {
+		Outcome outcome = run(true, () -> {
+			Member member = find(Member.class, 1);
+			transaction(() -> member.badge.member = null);
+			transaction(() -> member.badge.member = member);
+			member.badge = null;
+			otherHolder("update badge set member_id = null", "update badge set member_id = 1 where id = 2");
+			locked(() -> see(member.badge == null));
+		});
+		assertThat(outcome.seen()).containsExactly("true");
+		assertThat(outcome.warnings()).singleElement().asString().contains("has not been flushed");
+	}
+
+	@Test
+	void mapKeyThatTheRequestHasChangedIsChangedBackByAnotherHolder() {
+		assertThat(assertRefreshed(() -> {
+			transaction(() -> {
+				Lesson lesson = course().lessonsByTitle.remove("x");
+				lesson.title = "z";
+				course().lessonsByTitle.put("z", lesson);
+			});
+			otherHolder("update lesson set title = 'x' where id = 1");
+			locked(() -> see(course().lessonsByTitle.containsKey("x")));
+		})).containsExactly("true");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "1, false", "2, true" })
 	void orderOfLoadingDecidesWhetherAOneToOneCanMoveWithOrWithoutALock(long loadedFirst, boolean fails) {

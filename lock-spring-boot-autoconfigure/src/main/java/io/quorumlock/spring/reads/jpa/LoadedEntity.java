@@ -2,7 +2,9 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.sql.Blob;
 import java.sql.Clob;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
@@ -20,6 +22,7 @@ import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.PostLoadEventListener;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.proxy.HibernateProxy;
 import org.hibernate.type.OneToOneType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,9 @@ final class LoadedEntity {
 
 	/** The values in which the row differs from the loaded state. */
 	private final Map<EntityAttribute, @Nullable Object> differences = new LinkedHashMap<>();
+
+	/** Is filled before any entity is updated, because it depends on their states. */
+	private final List<EntityAttribute> savedRemovals = new ArrayList<>(0);
 
 	/** Whether any of these differences comes from another holder. */
 	private boolean rowChanged;
@@ -86,6 +92,9 @@ final class LoadedEntity {
 		if (EntityAttribute.isFetched(held) && (!this.values.isSame(attribute.type(), attribute.mapping(), held, stored)
 				|| (isInverse(attribute) && !this.values.isSame(attribute.type(), current(attribute), stored)))) {
 			this.differences.put(attribute, stored);
+			if (hasSavedRemoval(attribute)) {
+				this.savedRemovals.add(attribute);
+			}
 		}
 	}
 
@@ -189,7 +198,7 @@ final class LoadedEntity {
 		if (this.values.isSame(attribute.type(), current(attribute), stored)) {
 			return true;
 		}
-		EntityKey removed = savedRemoval(attribute);
+		EntityKey removed = this.savedRemovals.contains(attribute) ? this.values.keyOf(loaded(attribute)) : null;
 		if (isTakenAway(attribute) || (removed != null && removed.equals(this.values.keyOf(stored))
 				&& this.refresh.isChanged(removed, Part.FOREIGN_KEY))) {
 			return false;
@@ -203,13 +212,20 @@ final class LoadedEntity {
 	}
 
 	/**
-	 * Returns the former target of a {@code mappedBy} side that the session has cleared,
-	 * if it has saved the owning side. The loaded state still has that target.
+	 * Returns whether the session has cleared a {@code mappedBy} side, and has saved the
+	 * owning side. The loaded state then still has the former target.
 	 */
-	private @Nullable EntityKey savedRemoval(EntityAttribute attribute) {
+	private boolean hasSavedRemoval(EntityAttribute attribute) {
 		EntityKey former = (isInverse(attribute) && current(attribute) == null) ? this.values.keyOf(loaded(attribute))
 				: null;
-		return (former != null && this.refresh.wrote(former, Part.FOREIGN_KEY, 0)) ? former : null;
+		if (former == null || !this.refresh.wrote(former, Part.FOREIGN_KEY, 0)) {
+			return false;
+		}
+		EntityEntry target = this.refresh.entry(former);
+		return target == null || target.getLoadedState() == null
+				|| EntityAttribute.associations(target.getPersister().getPropertyTypes(), target.getLoadedState())
+					.noneMatch((each) -> each == this.entity
+							|| (each instanceof HibernateProxy && key().equals(this.values.keyOf(each))));
 	}
 
 	/** Returns whether another holder has moved or deleted the target of the entity. */
@@ -262,7 +278,7 @@ final class LoadedEntity {
 
 	private boolean hasPendingChange(EntityAttribute attribute) {
 		return !this.refresh.values(false).isSame(attribute.type(), loaded(attribute), current(attribute))
-				&& !isTakenAway(attribute) && savedRemoval(attribute) == null;
+				&& !isTakenAway(attribute) && !this.savedRemovals.contains(attribute);
 	}
 
 	/** Lets the entity derive its transient state again, as after any load. */
