@@ -313,6 +313,16 @@ class ChangedCollectionTests extends ShopCase {
 				});
 	}
 
+	@Test
+	void emptyElementThatIsAddedToAKeptList() {
+		assertCountedOrRefused("select count(*) from course_stops", List.of("1"), () -> {
+			List<Stop> stops = course().stops;
+			Hibernate.initialize(stops);
+			otherHolder("delete from course_stops");
+			locked(() -> stops.add(new Stop()));
+		});
+	}
+
 	private void assertSize(int expected, Supplier<Collection<?>> collection, String change) {
 		assertThat(assertRefreshed(() -> {
 			Hibernate.initialize(collection.get());

@@ -57,6 +57,11 @@ record CollectionElements(StoredValueComparator values, CollectionPersister role
 		return of(this.role.isArray() ? this.collection.getValue() : this.collection);
 	}
 
+	/** Counts the elements, and unlike {@link #current()} also the empty ones. */
+	int size() {
+		return (this.collection instanceof Map<?, ?> map) ? map.size() : ((Collection<?>) this.collection).size();
+	}
+
 	/**
 	 * Lists the elements that have a row.
 	 * @param content a collection of this kind, a snapshot of one, or a list of elements

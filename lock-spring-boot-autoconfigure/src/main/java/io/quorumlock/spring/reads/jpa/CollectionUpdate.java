@@ -158,8 +158,9 @@ final class CollectionUpdate {
 		this.refresh.refuseChange(root.type(), value(root), this.role.getRole(), this.key);
 		attribute.set(this.owner, this.entry, fresh);
 		List<Element> original = this.elements.current();
-		this.refresh.refuse(() -> value(attribute) == this.former || hasUnsavedChange(original), this.role.getRole(),
-				this.key);
+		int size = this.elements.size();
+		this.refresh.refuse(() -> value(attribute) == this.former || hasUnsavedChange(original, size),
+				this.role.getRole(), this.key);
 	}
 
 	private List<?> keysInOrder(List<Element> content) {
@@ -240,9 +241,10 @@ final class CollectionUpdate {
 	 * saved. A {@code mappedBy} collection only saves new elements, deletes orphans, and
 	 * keeps its elements from being deleted as orphans.
 	 */
-	private boolean hasUnsavedChange(List<Element> original) {
+	private boolean hasUnsavedChange(List<Element> original, int size) {
 		if (!this.role.isInverse() || this.role.hasIndex()) {
-			return this.elements.isEditedSince(original);
+			// Hibernate may save an embedded object whose attributes are all null
+			return this.elements.isEditedSince(original) || this.elements.size() != size;
 		}
 		List<Element> current = this.elements.current();
 		Set<?> had = this.elements.keys(original);
