@@ -1,5 +1,6 @@
 package com.example.shop;
 
+import java.util.ArrayList;
 import java.util.List;
 
 import com.example.shop.model.Cart;
@@ -81,6 +82,16 @@ class FetchedCollectionTests extends ShopCase {
 			assertThatExceptionOfType(EntityNotFoundException.class)
 				.isThrownBy(() -> Hibernate.initialize(this.entities.getReference(Cart.class, 99L)));
 			ship(cartWithOpenLines());
+		});
+	}
+
+	@Test
+	void partStaysAPartIfARefreshGivesItBackToItsOwner() {
+		assertAtMostWarnedOf(LINES, () -> {
+			Cart cart = cartWithOpenLines();
+			cart.lines = new ArrayList<>();
+			transaction(() -> this.entities.refresh(cart));
+			ship(cart);
 		});
 	}
 

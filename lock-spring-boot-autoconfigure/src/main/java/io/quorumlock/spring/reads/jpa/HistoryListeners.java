@@ -69,8 +69,7 @@ final class HistoryListeners {
 		GuardedListener.prepend(events, EventType.INIT_COLLECTION, HistoryListeners::initializing);
 		GuardedListener.append(events, EventType.INIT_COLLECTION,
 				(InitializeCollectionEvent event) -> SessionHistory.of(event.getSession()).endLoad(event));
-		GuardedListener.prepend(events, EventType.REFRESH,
-				(RefreshEvent event) -> SessionHistory.of(event.getSession()).beginLoad(event));
+		GuardedListener.prepend(events, EventType.REFRESH, HistoryListeners::refreshing);
 		GuardedListener.append(events, EventType.REFRESH,
 				(RefreshEvent event) -> SessionHistory.of(event.getSession()).endLoad(event));
 		GuardedListener.prepend(events, EventType.POST_LOAD, HistoryListeners::loaded);
@@ -104,6 +103,21 @@ final class HistoryListeners {
 					history.loading(other);
 				}
 			}, false);
+		}
+	}
+
+	/**
+	 * Hibernate loads the collections of a refreshed entity again, except those that the
+	 * application has replaced. It gives these back to the entity as they are.
+	 */
+	private static void refreshing(RefreshEvent event) {
+		SessionImplementor session = event.getSession();
+		SessionHistory history = SessionHistory.of(session);
+		history.beginLoad(event);
+		EntityEntry entry = Hibernate.isInitialized(event.getObject())
+				? session.getPersistenceContextInternal().getEntry(Hibernate.unproxy(event.getObject())) : null;
+		if (entry != null && entry.getLoadedState() != null && entry.getPersister().hasCollections()) {
+			loadedCollections(entry.getPersister(), entry.getLoadedState()).forEach(history::loadedEarlier);
 		}
 	}
 
