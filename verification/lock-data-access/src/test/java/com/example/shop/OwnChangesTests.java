@@ -122,6 +122,33 @@ class OwnChangesTests extends ShopCase {
 	}
 
 	@Test
+	void hiddenParentThatWasChangedAndMadeReadOnly() {
+		assertAtMostWarnedOf("a read-only " + Customer.class.getName(), () -> {
+			Customer customer = find(Customer.class, 1);
+			transaction(() -> customer.gone = true);
+			Contract contract = find(Contract.class, 1);
+			customer.gone = false;
+			session().setReadOnly(customer, true);
+			locked(() -> see(contract.customer == null));
+		});
+	}
+
+	/**
+	 * This looks like a reference that another holder has set, which must not be lost.
+	 */
+	@Test
+	void referenceIsFilledIfTheRequestHasMadeItsTargetVisibleAgain() {
+		assertRefreshed(() -> {
+			Customer customer = find(Customer.class, 1);
+			transaction(() -> customer.gone = true);
+			Contract contract = find(Contract.class, 1);
+			transaction(() -> customer.gone = false);
+			locked(() -> contract.state = "ended");
+		});
+		assertThat(rows("select customer_id, state from contract where id = 1")).containsExactly("1:ended");
+	}
+
+	@Test
 	void auditRecordOfChangesBeforeAndUnderTheLock() {
 		assertUnnoticed(() -> transaction(() -> {
 			Policy policy = find(Policy.class, 1);

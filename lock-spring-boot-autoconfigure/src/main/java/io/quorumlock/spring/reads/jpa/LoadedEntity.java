@@ -151,15 +151,17 @@ final class LoadedEntity {
 		}
 		// This query ignores the restriction, and does not read embedded objects
 		Object[] row = this.type.getDatabaseSnapshot(this.entry.getId(), this.refresh.session());
-		Type[] types = this.type.getPropertyTypes();
-		int[] modified = (row != null) ? this.type.findModified(row, this.loaded, this.entity, this.refresh.session())
-				: null;
-		if (row == null || (modified != null && !IntStream.of(modified)
-			.allMatch((i) -> types[i].isComponentType() || (!types[i].isAssociationType()
-					&& this.values.isSame(types[i], this.type.getAttributeMapping(i), this.loaded[i], row[i]))))) {
+		if (row == null) {
 			return false;
 		}
-		if (wrote(Part.ROW)) {
+		if (differsFrom(row)) {
+			if (!this.entry.isReadOnly() || !wrote(Part.ROW)) {
+				return false;
+			}
+			// Hibernate no longer knows what the session has written into the row
+			warnOfReadOnly();
+		}
+		else if (wrote(Part.ROW)) {
 			// That saves reading the row at each lock
 			history.wrote(key(), new Hiding());
 		}
@@ -167,6 +169,20 @@ final class LoadedEntity {
 			warnOfChange("a restriction hides the row of a " + this.type.getEntityName());
 		}
 		return true;
+	}
+
+	private boolean differsFrom(Object[] row) {
+		Type[] types = this.type.getPropertyTypes();
+		int[] modified = this.type.findModified(row, this.loaded, this.entity, this.refresh.session());
+		return modified != null && !IntStream.of(modified)
+			.allMatch((i) -> types[i].isComponentType() || (!types[i].isAssociationType()
+					&& this.values.isSame(types[i], this.type.getAttributeMapping(i), this.loaded[i], row[i])));
+	}
+
+	private void warnOfReadOnly() {
+		this.refresh.findings()
+			.outdated("a read-only " + this.type.getEntityName() + " differs from its row",
+					PersistenceContexts.READ_UNDER_LOCK + ", or load them without a read-only transaction or hint");
 	}
 
 	/** The content of a driver's LOB is not compared, so it is always exchanged. */
@@ -256,9 +272,7 @@ final class LoadedEntity {
 					: (!this.rowChanged && (!isLocator(each) || current(each) != loaded(each))));
 		boolean changed = this.rowChanged || !this.differences.keySet().stream().allMatch(this::isLocator);
 		if (changed && this.entry.isReadOnly()) {
-			this.refresh.findings()
-				.outdated("a read-only " + this.type.getEntityName() + " differs from its row",
-						PersistenceContexts.READ_UNDER_LOCK + ", or load them without a read-only transaction or hint");
+			warnOfReadOnly();
 			return false;
 		}
 		if (this.differences.keySet().stream().anyMatch(this::hasPendingChange)) {

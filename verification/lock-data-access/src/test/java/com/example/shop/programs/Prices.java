@@ -3,14 +3,19 @@ package com.example.shop.programs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import com.example.shop.Shop;
+import com.example.shop.model.Contract;
+import com.example.shop.model.Customer;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.EntityManager;
 import org.hibernate.CacheMode;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.engine.spi.PersistenceContext;
+import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.proxy.HibernateProxy;
 
 /**
@@ -24,8 +29,16 @@ import org.hibernate.proxy.HibernateProxy;
  * </ul>
  * It also watches for a read-only entity that the program has changed. Hibernate keeps no
  * record of such an entity's row, so the library warns as if another holder had written.
+ * The same goes for a reference that was loaded as {@code null} because the program had
+ * hidden its target. Once the target is visible again, the lock fills the reference.
  */
 final class Prices {
+
+	private static final Attribute CUSTOMER = Attribute.of(Contract.class)
+		.stream()
+		.filter((each) -> each.type() == Customer.class)
+		.findFirst()
+		.orElseThrow();
 
 	private final boolean watching;
 
@@ -41,6 +54,8 @@ final class Prices {
 	private boolean readOnlyDiffers;
 
 	private boolean wrotePastContext;
+
+	private boolean revealedTarget;
 
 	private Prices(boolean watching) {
 		this.watching = watching;
@@ -64,7 +79,7 @@ final class Prices {
 	}
 
 	boolean allowDifference() {
-		return this.wrotePastContext;
+		return this.wrotePastContext || this.revealedTarget;
 	}
 
 	void fetched(Object entity, Attribute attribute) {
@@ -120,8 +135,18 @@ final class Prices {
 					.anyMatch((entity) -> Attribute.of(Hibernate.getClass(entity))
 						.stream()
 						.anyMatch((each) -> !each.isCollection() && differs(entity, each, fresh)));
+				this.revealedTarget |= hasRevealedCustomer(shop.entities(), fresh);
 			}
 		});
+	}
+
+	private boolean hasRevealedCustomer(EntityManager entities, Session fresh) {
+		PersistenceContext context = entities.unwrap(SessionImplementor.class).getPersistenceContext();
+		return this.changed.stream().anyMatch(Customer.class::isInstance)
+				&& Stream.of(context.reentrantSafeEntityEntries())
+					.anyMatch((each) -> each.getKey() instanceof Contract contract && contract.customer == null
+							&& each.getValue().getLoadedValue("customer") == null
+							&& differs(contract, CUSTOMER, fresh));
 	}
 
 	private static boolean differs(Object entity, Attribute attribute, Session fresh) {
