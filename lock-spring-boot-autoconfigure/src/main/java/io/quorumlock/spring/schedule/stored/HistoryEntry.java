@@ -95,7 +95,15 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 	 * earlier version has saved it.
 	 */
 	static String errorLine(String error) {
-		return firstLine(PasswordMasker.mask(firstLine(error, MAX_SEARCHED_BYTES)), MAX_ERROR_BYTES);
+		// What the cut leaves of a sentence can look like a password to the next reader
+		String line = firstLine(error, MAX_SEARCHED_BYTES);
+		String before;
+		do {
+			before = line;
+			line = firstLine(PasswordMasker.mask(before), MAX_ERROR_BYTES);
+		}
+		while (!line.equals(before));
+		return line;
 	}
 
 	private static @Nullable String errorLineOrNull(@Nullable String error) {

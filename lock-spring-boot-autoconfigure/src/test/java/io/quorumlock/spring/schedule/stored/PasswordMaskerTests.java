@@ -87,6 +87,14 @@ class PasswordMaskerTests {
 	}
 
 	@Test
+	void errorThatIsCutWithinASentenceIsReadUnchanged() {
+		for (int length = 150; length < 210; length++) {
+			String saved = HistoryEntry.errorLine("x".repeat(length) + " password: must not be blank");
+			assertThat(HistoryEntry.errorLine(saved)).isEqualTo(saved);
+		}
+	}
+
+	@Test
 	void savedErrorIsReadUnchanged() {
 		Random random = new Random(Cases.seed());
 		List<String> parts = List.of("://", "@", ":", "/", " ", "=", "password", "token", "\"", "'", "{", "}", "&", "a",
