@@ -25,7 +25,7 @@ class KnownFaultsTests {
 
 	@Test
 	void findsThatVersion04StarvesInstancesAfterAnEarlyEnd() throws InterruptedException {
-		Plan plan = FixedPlans.ONE_OF_THREE_RESTARTS;
+		Plan plan = FixedPlans.ONE_OF_THREE_RESTARTS.allowingStarvation();
 		assertThat(worse(Run.sideBySide("known-starvation", plan, "0.4", "0.3"))).contains(Figure.EVENNESS);
 	}
 

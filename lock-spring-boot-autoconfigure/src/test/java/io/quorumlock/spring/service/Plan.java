@@ -15,8 +15,9 @@ import java.util.stream.Stream;
  * @param leaseTime the lease time of all instances
  * @param restartGuard the restart guard of all instances
  * @param steps the steps, in their order
+ * @param mayStarve whether the history continues although an instance never gets the lock
  */
-record Plan(StoreKind store, Duration leaseTime, Duration restartGuard, List<Step> steps) {
+record Plan(StoreKind store, Duration leaseTime, Duration restartGuard, List<Step> steps, boolean mayStarve) {
 
 	/** Short enough for faults to outlast it, and well above the time of a roll call. */
 	private static final Duration SEEDED_LEASE_TIME = Duration.ofSeconds(8);
@@ -29,7 +30,7 @@ record Plan(StoreKind store, Duration leaseTime, Duration restartGuard, List<Ste
 			.map((step) -> step.trim().split(" ", -1))
 			.map((words) -> new Step(Action.valueOf(words[0]), (words.length > 1) ? Integer.parseInt(words[1]) : 0))
 			.toList();
-		return new Plan(store, Duration.ofSeconds(30), Duration.ofSeconds(30), parsed);
+		return new Plan(store, Duration.ofSeconds(30), Duration.ofSeconds(30), parsed, false);
 	}
 
 	/**
@@ -61,7 +62,7 @@ record Plan(StoreKind store, Duration leaseTime, Duration restartGuard, List<Ste
 			steps.addAll(afterwards);
 		}
 		steps.add(new Step(Action.WAIT, 3000));
-		return new Plan(store, SEEDED_LEASE_TIME, SEEDED_LEASE_TIME, steps);
+		return new Plan(store, SEEDED_LEASE_TIME, SEEDED_LEASE_TIME, steps, false);
 	}
 
 	private static void hitInstance(StoreKind store, Random random, List<Step> steps, List<Step> afterwards) {
@@ -96,7 +97,12 @@ record Plan(StoreKind store, Duration leaseTime, Duration restartGuard, List<Ste
 	}
 
 	Plan withRestartGuard(Duration guard) {
-		return new Plan(this.store, this.leaseTime, guard, this.steps);
+		return new Plan(this.store, this.leaseTime, guard, this.steps, this.mayStarve);
+	}
+
+	/** Returns this plan for a version that is known to starve instances. */
+	Plan allowingStarvation() {
+		return new Plan(this.store, this.leaseTime, this.restartGuard, this.steps, true);
 	}
 
 	/**

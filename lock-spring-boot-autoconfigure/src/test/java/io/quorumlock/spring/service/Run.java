@@ -215,7 +215,9 @@ final class Run {
 
 	private void awaitService() {
 		long now = System.nanoTime();
-		this.seats.values().forEach((instance) -> instance.awaitLockAfter(now));
+		if (!this.plan.mayStarve()) {
+			this.seats.values().forEach((instance) -> instance.awaitLockAfter(now));
+		}
 		Await.sparinglyUntil("there is a leader, see " + this.folder,
 				() -> this.seats.values().stream().anyMatch((instance) -> instance.hasLedAfter(now)));
 	}
