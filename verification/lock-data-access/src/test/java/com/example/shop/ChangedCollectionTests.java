@@ -290,6 +290,20 @@ class ChangedCollectionTests extends ShopCase {
 	}
 
 	@Test
+	void childThatMovesToAKeptListIsNotDeletedBeforeTheContextIsCleared() {
+		assertCountedOrRefused("select count(*) from task", List.of("3"), () -> {
+			List<Task> kept = cart().tasks;
+			Hibernate.initialize(kept);
+			otherHolder("insert into task (id, due, cart_id) values (3, 9, 1)");
+			locked(() -> {
+				kept.add(cart().tasks.remove(0));
+				query("from Task", Task.class);
+				this.entities.clear();
+			});
+		});
+	}
+
+	@Test
 	void iteratorThatTheCallerHasKept() {
 		assertCountedOrRefused("select count(*) from line", List.of("3"), () -> {
 			Iterator<Line> lines = cartWithLoadedLines().lines.iterator();
