@@ -13,6 +13,7 @@ import org.hibernate.Hibernate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -85,10 +86,12 @@ class FetchedCollectionTests extends ShopCase {
 		});
 	}
 
-	@Test
-	void partStaysAPartIfARefreshGivesItBackToItsOwner() {
-		assertAtMostWarnedOf(LINES, () -> {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void partStaysAPartIfARefreshGivesItBackToItsOwner(boolean readOnly) {
+		assertWarnedOf(LINES, () -> {
 			Cart cart = cartWithOpenLines();
+			session().setReadOnly(cart, readOnly);
 			cart.lines = new ArrayList<>();
 			transaction(() -> this.entities.refresh(cart));
 			ship(cart);

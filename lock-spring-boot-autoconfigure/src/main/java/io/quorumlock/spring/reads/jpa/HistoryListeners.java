@@ -3,6 +3,7 @@ package io.quorumlock.spring.reads.jpa;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.stream.Stream;
@@ -21,6 +22,7 @@ import org.hibernate.engine.spi.CollectionEntry;
 import org.hibernate.engine.spi.CollectionKey;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
@@ -33,8 +35,10 @@ import org.hibernate.event.spi.LoadEvent;
 import org.hibernate.event.spi.MergeEvent;
 import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.RefreshEvent;
+import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.CollectionType;
 import org.hibernate.type.OneToOneType;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
@@ -114,10 +118,20 @@ final class HistoryListeners {
 		SessionImplementor session = event.getSession();
 		SessionHistory history = SessionHistory.of(session);
 		history.beginLoad(event);
-		EntityEntry entry = Hibernate.isInitialized(event.getObject())
-				? session.getPersistenceContextInternal().getEntry(Hibernate.unproxy(event.getObject())) : null;
-		if (entry != null && entry.getLoadedState() != null && entry.getPersister().hasCollections()) {
-			loadedCollections(entry.getPersister(), entry.getLoadedState()).forEach(history::loadedEarlier);
+		PersistenceContext context = session.getPersistenceContextInternal();
+		Object entity = Hibernate.isInitialized(event.getObject()) ? Hibernate.unproxy(event.getObject()) : null;
+		EntityEntry entry = (entity != null) ? context.getEntry(entity) : null;
+		if (entry == null || !entry.getPersister().hasCollections()) {
+			return;
+		}
+		for (EntityAttribute each : EntityAttribute.allOf(entry.getPersister())) {
+			if (each.type() instanceof CollectionType type
+					&& each.mapping() instanceof PluralAttributeMapping mapping) {
+				Optional.ofNullable(type.getKeyOfOwner(entity, session))
+					.map((key) -> context.getCollection(new CollectionKey(mapping.getCollectionDescriptor(), key)))
+					.filter(PersistentCollection::wasInitialized)
+					.ifPresent(history::loadedEarlier);
+			}
 		}
 	}
 
