@@ -234,6 +234,8 @@ class OtherSideTests extends ShopCase {
 		assertThat(assertRefreshed(() -> {
 			Member member = find(Member.class, 1);
 			transaction(() -> {
+				// Another reference to the member says nothing about this association
+				member.badge.issuer = member;
 				member.badge.member = null;
 				member.badge = null;
 			});
@@ -263,6 +265,7 @@ class OtherSideTests extends ShopCase {
 				Lesson lesson = course().lessonsByTitle.remove("x");
 				lesson.title = "z";
 				course().lessonsByTitle.put("z", lesson);
+				course().lessonsByTitle.get("y").done = false;
 			});
 			otherHolder("update lesson set title = 'x' where id = 1");
 			locked(() -> see(course().lessonsByTitle.containsKey("x")));

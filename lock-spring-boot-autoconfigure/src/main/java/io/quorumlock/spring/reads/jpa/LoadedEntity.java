@@ -238,10 +238,17 @@ final class LoadedEntity {
 			return false;
 		}
 		EntityEntry target = this.refresh.entry(former);
-		return target == null || target.getLoadedState() == null
-				|| EntityAttribute.associations(target.getPersister().getPropertyTypes(), target.getLoadedState())
-					.noneMatch((each) -> each == this.entity
-							|| (each instanceof HibernateProxy && key().equals(this.values.keyOf(each))));
+		if (target == null || target.getLoadedState() == null) {
+			return true;
+		}
+		// An association over the primary key has no such name
+		String owningSide = ((OneToOneType) attribute.type()).getRHSUniqueKeyPropertyName();
+		return EntityAttribute.allOf(target.getPersister())
+			.stream()
+			.filter((each) -> each.type().isEntityType() && (owningSide == null || each.path().equals(owningSide)))
+			.map((each) -> each.in(target.getLoadedState()))
+			.noneMatch((each) -> each == this.entity
+					|| (each instanceof HibernateProxy && key().equals(this.values.keyOf(each))));
 	}
 
 	/** Returns whether another holder has moved or deleted the target of the entity. */

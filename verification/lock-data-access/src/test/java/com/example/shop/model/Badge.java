@@ -1,7 +1,9 @@
 package com.example.shop.model;
 
 import jakarta.persistence.Entity;
+import jakarta.persistence.FetchType;
 import jakarta.persistence.Id;
+import jakarta.persistence.ManyToOne;
 import jakarta.persistence.OneToOne;
 
 /** The owner of a one-to-one association. */
@@ -15,5 +17,8 @@ public class Badge {
 
 	@OneToOne
 	public Member member;
+
+	@ManyToOne(fetch = FetchType.LAZY)
+	public Member issuer;
 
 }
