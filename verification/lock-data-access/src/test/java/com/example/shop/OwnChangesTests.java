@@ -123,7 +123,7 @@ class OwnChangesTests extends ShopCase {
 
 	@Test
 	void hiddenParentThatWasChangedAndMadeReadOnly() {
-		assertAtMostWarnedOf("a read-only " + Customer.class.getName(), () -> {
+		assertWarnedOf("a read-only " + Customer.class.getName(), () -> {
 			Customer customer = find(Customer.class, 1);
 			transaction(() -> customer.gone = true);
 			Contract contract = find(Contract.class, 1);

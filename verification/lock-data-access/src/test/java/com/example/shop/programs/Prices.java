@@ -3,7 +3,6 @@ package com.example.shop.programs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import com.example.shop.Shop;
 import com.example.shop.model.Contract;
@@ -14,6 +13,7 @@ import org.hibernate.CacheMode;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.proxy.HibernateProxy;
@@ -33,12 +33,6 @@ import org.hibernate.proxy.HibernateProxy;
  * hidden its target. Once the target is visible again, the lock fills the reference.
  */
 final class Prices {
-
-	private static final Attribute CUSTOMER = Attribute.of(Contract.class)
-		.stream()
-		.filter((each) -> each.type() == Customer.class)
-		.findFirst()
-		.orElseThrow();
 
 	private final boolean watching;
 
@@ -75,7 +69,7 @@ final class Prices {
 	}
 
 	boolean allow(String warning) {
-		return this.readOnlyDiffers && warning.contains("because a read-only ");
+		return this.wrotePastContext || (this.readOnlyDiffers && warning.contains("because a read-only "));
 	}
 
 	boolean allowDifference() {
@@ -142,11 +136,21 @@ final class Prices {
 
 	private boolean hasRevealedCustomer(EntityManager entities, Session fresh) {
 		PersistenceContext context = entities.unwrap(SessionImplementor.class).getPersistenceContext();
-		return this.changed.stream().anyMatch(Customer.class::isInstance)
-				&& Stream.of(context.reentrantSafeEntityEntries())
-					.anyMatch((each) -> each.getKey() instanceof Contract contract && contract.customer == null
-							&& each.getValue().getLoadedValue("customer") == null
-							&& differs(contract, CUSTOMER, fresh));
+		for (Map.Entry<Object, EntityEntry> each : context.reentrantSafeEntityEntries()) {
+			if (each.getKey() instanceof Contract contract && !each.getValue().isReadOnly()
+					&& each.getValue().getLoadedValue("customer") == null) {
+				Contract stored = fresh.find(Contract.class, contract.id);
+				if (stored != null && stored.customer != null && hasChangedCustomer(stored.customer.id)) {
+					return true;
+				}
+			}
+		}
+		return false;
+	}
+
+	/** The only attribute of a customer is the one that hides it. */
+	private boolean hasChangedCustomer(Long id) {
+		return this.changed.stream().anyMatch((each) -> each instanceof Customer && id.equals(Values.idOf(each)));
 	}
 
 	private static boolean differs(Object entity, Attribute attribute, Session fresh) {

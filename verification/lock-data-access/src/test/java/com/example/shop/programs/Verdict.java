@@ -67,8 +67,7 @@ record Verdict(Program program, List<String> faults, boolean completed) {
 					? (actual.isRefused() || (mayWarn && !warnings.isEmpty()) || differsThroughOwnWork(program))
 					: prices.allowDifference();
 			faults.addAll(mayDiffer ? List.of() : differences);
-			faults.addAll((mayWarn || prices.allowDifference()) ? List.of()
-					: warnings.stream().filter((each) -> !prices.allow(each)).toList());
+			faults.addAll(mayWarn ? List.of() : warnings.stream().filter((each) -> !prices.allow(each)).toList());
 		}
 		return new Verdict(program, faults, completed);
 	}
