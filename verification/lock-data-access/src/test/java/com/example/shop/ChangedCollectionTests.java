@@ -304,6 +304,17 @@ class ChangedCollectionTests extends ShopCase {
 	}
 
 	@Test
+	void referenceThatIsAddedToAKeptListIsNotRefused() {
+		Outcome outcome = run(true, () -> {
+			List<Task> kept = cart().tasks;
+			Hibernate.initialize(kept);
+			otherHolder("insert into task (id, due, cart_id) values (3, 9, 1), (4, 9, 2)");
+			locked(() -> kept.add(this.entities.getReference(Task.class, 4L)));
+		});
+		assertThat(outcome.failure()).isNull();
+	}
+
+	@Test
 	void iteratorThatTheCallerHasKept() {
 		assertCountedOrRefused("select count(*) from line", List.of("3"), () -> {
 			Iterator<Line> lines = cartWithLoadedLines().lines.iterator();

@@ -261,13 +261,15 @@ final class CollectionUpdate {
 		Map<EntityKey, Integer> before = this.elements.frequencies(original);
 		Map<EntityKey, Integer> added = this.elements.frequencies(current);
 		added.entrySet().removeIf((each) -> each.getValue() <= before.getOrDefault(each.getKey(), 0));
-		// The flush before a query has already deleted the orphans, and a cleared session
-		// no longer knows that
-		return added.keySet()
-			.stream()
-			.anyMatch((each) -> this.refresh.wrote(each, SessionHistory.Part.DELETION, 0)
-					|| !this.refresh.context().containsEntity(each))
+		return added.keySet().stream().anyMatch(this::mayBeDeleted)
 				|| (!added.isEmpty() && !Collections.disjoint(added.keySet(), orphans()));
+	}
+
+	/** The flush before a query deletes the orphans, and a cleared session forgets it. */
+	private boolean mayBeDeleted(EntityKey element) {
+		PersistenceContext context = this.refresh.context();
+		return this.refresh.wrote(element, SessionHistory.Part.DELETION, 0)
+				|| (!context.containsEntity(element) && context.getProxy(element) == null);
 	}
 
 	/**
