@@ -272,6 +272,15 @@ class OtherSideTests extends ShopCase {
 		})).containsExactly("true");
 	}
 
+	@Test
+	void mapKeyIsChangedByAnotherHolderAfterTheRequestHasWrittenAnotherChild() {
+		assertThat(assertRefreshed(() -> {
+			transaction(() -> course().lessonsByTitle.get("y").done = false);
+			otherHolder("update lesson set title = 'w' where id = 1");
+			locked(() -> see(new TreeSet<>(course().lessonsByTitle.keySet())));
+		})).containsExactly("[w, y]");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "1, false", "2, true" })
 	void orderOfLoadingDecidesWhetherAOneToOneCanMoveWithOrWithoutALock(long loadedFirst, boolean fails) {
