@@ -44,8 +44,9 @@ package io.quorumlock;
  * and get a {@link QuorumUnavailableException} that names this limit if their wait time
  * ends first.
  * <li>The store remembers each key that a writer has used as 34 locks. An SQL database or
- * Redis keeps them for a minute or two, and MongoDB or etcd for two hours by default.
- * Take that into account if writers use very many different keys.
+ * Redis keeps them for a minute or two, and MongoDB or etcd for two hours by default. A
+ * fenced transaction also leaves 33 rows for a week. Take that into account if writers
+ * use very many different keys.
  * <li>A reader must not wait for another thread that needs the same lock, even as a
  * reader. If a writer arrives in between, all three wait until a wait time ends. The same
  * applies to a reader that calls {@link LockManager#acquire} for its own lock again,
