@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 import java.util.Objects;
 
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.boot.diagnostics.FailureAnalysis;
 import org.springframework.boot.diagnostics.FailureAnalyzer;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.StandardEnvironment;
@@ -25,11 +26,23 @@ public final class Analysis {
 					(type, name, ex) -> {
 					})
 			.stream()
-			.map((analyzer) -> analyzer.analyze(failure))
+			.map((analyzer) -> analyze(analyzer, failure))
 			.filter(Objects::nonNull)
 			.map((analysis) -> analysis.getDescription() + "\n" + analysis.getAction())
 			.findFirst()
 			.orElseThrow(() -> new AssertionError("No analysis", failure));
+	}
+
+	/**
+	 * Spring Boot 3.5 has analyzers for missing libraries, and ignores their failures.
+	 */
+	private static FailureAnalysis analyze(FailureAnalyzer analyzer, Throwable failure) {
+		try {
+			return analyzer.analyze(failure);
+		}
+		catch (TypeNotPresentException | NoClassDefFoundError ex) {
+			return null;
+		}
 	}
 
 }
