@@ -73,7 +73,7 @@ class ControlRoomTests {
 		this.page.await("its end", (page) -> page.locks().contains("PostgreSQL is up"));
 		this.page.awaitCalm();
 		this.page.await("a lock", (page) -> page.locks().contains("data-lock="));
-		this.page.await("an instance", (page) -> page.locks().contains("Library version\">0."));
+		this.page.await("an instance", (page) -> page.locks().matches("(?s).*Library version\">\\d.*"));
 	}
 
 	private void moneyIsCompleteAndNoStackTraceIsPrinted() {
