@@ -29,8 +29,8 @@ import org.hibernate.proxy.HibernateProxy;
  * </ul>
  * It also watches for a read-only entity that the program has changed. Hibernate keeps no
  * record of such an entity's row, so the library warns as if another holder had written.
- * The same goes for a reference that was loaded as {@code null} because the program had
- * hidden its target. Once the target is visible again, the lock fills the reference.
+ * Finally, it watches for a reference that was loaded as {@code null} because the program
+ * had hidden its target. Once the target is visible again, the lock fills the reference.
  */
 final class Prices {
 
