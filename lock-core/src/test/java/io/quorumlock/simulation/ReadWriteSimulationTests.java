@@ -24,19 +24,19 @@ class ReadWriteSimulationTests {
 
 	@Test
 	void historiesBreakNothing() {
-		requireNoFailure(Simulation.run(new ReadWriteHistories(), Cases.seed(), HISTORIES));
+		requireNoFailure(new ReadWriteHistories());
 	}
 
 	@Test
 	void historiesAboutTheRollCallBreakNothing() {
-		requireNoFailure(Simulation.run(new RollCallHistories() {
+		requireNoFailure(new RollCallHistories() {
 
 			@Override
 			public ReadWriteLoad readWriteLoad(Plan plan) {
 				return ReadWriteLoad.MIXED;
 			}
 
-		}, Cases.seed(), HISTORIES));
+		});
 	}
 
 	@ParameterizedTest
@@ -47,7 +47,9 @@ class ReadWriteSimulationTests {
 		SimulationTests.requireCaught(mutant.toString(), mutant, mutant.likelySeed());
 	}
 
-	private static void requireNoFailure(Simulation simulation) {
+	private static void requireNoFailure(Variant variant) {
+		Simulation simulation = Simulation.runUntil(variant, Cases.seed(), HISTORIES,
+				(sum) -> HISTORIES < SAMPLE || sum.losses() > 0);
 		System.out.printf(
 				"Readers and writers: %d histories from the seed %d, %d events, %d early ends, %d lost leases%n",
 				simulation.histories(), Cases.seed(), simulation.events(), simulation.earlyEnds(), simulation.losses());

@@ -20,8 +20,6 @@ class RollCallSimulationTests {
 
 	private static final long SAMPLE = 100;
 
-	private static final long LONGEST_SEARCH = 3_000;
-
 	private static final long HISTORIES = Long.getLong("roll-calls", SAMPLE);
 
 	/** A history with queues, permits and roles costs as much as this many short ones. */
@@ -29,29 +27,17 @@ class RollCallSimulationTests {
 
 	@Test
 	void historiesBreakNothing() {
-		Simulation simulation = Simulation.run(new RollCallHistories(), Cases.seed(), HISTORIES);
+		// Only about one in 150 of these short histories has a stale write
+		Simulation simulation = Simulation.runUntil(new RollCallHistories(), Cases.seed(), HISTORIES,
+				(sum) -> HISTORIES < SAMPLE || SimulationTests.hasRareEffects(sum));
 		System.out.printf("Roll call: %d histories from the seed %d, %d grants, %d early ends, %d lost leases%n",
 				simulation.histories(), Cases.seed(), simulation.acquisitions(), simulation.earlyEnds(),
 				simulation.losses());
 		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
 		if (HISTORIES >= SAMPLE) {
-			assertThat(simulation.earlyEnds()).as("early ends").isGreaterThan(HISTORIES / 4);
-			SimulationTests.requireThatFaultsHadEffects(untilAStaleWrite(simulation));
+			assertThat(simulation.earlyEnds()).as("early ends").isGreaterThan(simulation.histories() / 4);
+			SimulationTests.requireThatFaultsHadEffects(simulation);
 		}
-	}
-
-	/**
-	 * Runs further samples until one has a stale write. Only about one in 150 of these
-	 * short histories has such a write.
-	 */
-	private static Simulation untilAStaleWrite(Simulation first) {
-		Simulation latest = first;
-		for (long done = HISTORIES; latest.staleWritesRefused() == 0 && done < LONGEST_SEARCH; done += SAMPLE) {
-			Simulation next = Simulation.run(new RollCallHistories(), Cases.seed() + done, SAMPLE);
-			assertThat(next.failures()).as(() -> describe(next)).isEmpty();
-			latest = next;
-		}
-		return latest;
 	}
 
 	@Test

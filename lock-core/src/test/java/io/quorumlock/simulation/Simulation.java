@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * Runs many histories and sums up their results.
  */
 public final class Simulation {
+
+	private static final long LONGEST_SEARCH = 3_000;
 
 	private final Variant variant;
 
@@ -83,6 +86,24 @@ public final class Simulation {
 			}
 			return part;
 		}).reduce(new Simulation(variant), Simulation::plus);
+	}
+
+	/**
+	 * Runs a sample of histories, and further samples until they have met what a test
+	 * needs. With some seeds, the first sample lacks a rare event, such as a lost lease.
+	 * The search also ends at a failure, and after {@value #LONGEST_SEARCH} histories.
+	 * @param variant what the histories run
+	 * @param from the first seed
+	 * @param count the number of histories in a sample
+	 * @param isEnough whether the histories so far have met what the test needs
+	 * @return the sum of all samples
+	 */
+	static Simulation runUntil(Variant variant, long from, long count, Predicate<Simulation> isEnough) {
+		Simulation sum = run(variant, from, count);
+		while (sum.failures.isEmpty() && sum.histories < LONGEST_SEARCH && !isEnough.test(sum)) {
+			sum = sum.plus(run(variant, from + sum.histories, count));
+		}
+		return sum;
 	}
 
 	private Simulation plus(Simulation other) {

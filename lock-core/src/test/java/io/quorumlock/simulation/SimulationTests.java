@@ -51,13 +51,18 @@ class SimulationTests {
 	@Test
 	void historiesBreakNothing() {
 		report.starts();
-		Simulation simulation = Simulation.run(new Production(), FIRST_SEED, HISTORIES);
+		Simulation simulation = Simulation.runUntil(new Production(), FIRST_SEED, HISTORIES,
+				(sum) -> HISTORIES < SAMPLE || hasRareEffects(sum));
 		report.ran(simulation);
 		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
 		// Fewer histories are run only to repeat a failure
 		if (HISTORIES >= SAMPLE) {
 			requireThatFaultsHadEffects(simulation);
 		}
+	}
+
+	static boolean hasRareEffects(Simulation simulation) {
+		return simulation.staleWritesRefused() > 0 && simulation.losses() > 0;
 	}
 
 	/** Histories in which nothing goes wrong would prove nothing. */

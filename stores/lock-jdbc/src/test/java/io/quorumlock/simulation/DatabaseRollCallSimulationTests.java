@@ -39,7 +39,8 @@ class DatabaseRollCallSimulationTests {
 
 	@Test
 	void historiesBreakNothing() {
-		Simulation simulation = Simulation.run(new OnDatabases(null), Cases.seed(), HISTORIES);
+		Simulation simulation = Simulation.runUntil(new OnDatabases(null), Cases.seed(), HISTORIES,
+				(sum) -> HISTORIES < SAMPLE || sum.earlyEnds() > 0);
 		assertThat(simulation.failures())
 			.as(() -> SimulationTests.describe(simulation).replace("-Dhistories=", "-Droll-calls="))
 			.isEmpty();
