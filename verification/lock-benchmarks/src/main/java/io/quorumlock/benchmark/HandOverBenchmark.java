@@ -43,7 +43,8 @@ import org.openjdk.jmh.annotations.Warmup;
 @Measurement(iterations = 10, time = 1)
 public class HandOverBenchmark {
 
-	private static final LeaseRequest JOB = LeaseRequest.of("job").withWaitTime(Duration.ofSeconds(10));
+	/** The second instance waits for as long as {@link #ping()} is measured. */
+	private static final LeaseRequest JOB = LeaseRequest.of("job").withWaitTime(Duration.ofMinutes(5));
 
 	private static final long PAUSE_NANOS = Duration.ofMillis(10).toNanos();
 

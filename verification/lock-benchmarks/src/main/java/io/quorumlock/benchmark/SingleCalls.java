@@ -61,6 +61,7 @@ final class SingleCalls {
 		for (RunResult result : new Runner(new OptionsBuilder().include(selection)
 			.exclude("\\.sidebyside\\.")
 			.addProfiler(GCProfiler.class)
+			.shouldFailOnError(true)
 			.build()).run()) {
 			String name = result.getParams().getBenchmark().replaceFirst(".*\\.(\\w+\\.\\w+)", "$1");
 			rows.put(CALLS.getOrDefault(name, "Another call") + " (`" + name + "`)",
