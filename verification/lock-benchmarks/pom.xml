@@ -225,7 +225,6 @@
 										<argument>-Dpublish=${publish}</argument>
 										<argument>-Dtarget=${project.build.directory}</argument>
 										<argument>-Dresults=${project.basedir}/results</argument>
-										<argument>-Dreleased=${maven.multiModuleProjectDirectory}/src/release/released</argument>
 										<argument>-Dfootprint=${project.basedir}/footprint</argument>
 										<argument>-Dlock.version=${project.version}</argument>
 										<argument>-Dshedlock.version=${shedlock.version}</argument>

@@ -1,17 +1,30 @@
 package io.quorumlock.benchmark.library;
 
+import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
 
+import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
 
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+
 /**
  * This library with its defaults.
  */
 final class QuorumLockClient implements LockClient {
+
+	/**
+	 * This class also runs on released versions, in which this internal method returns a
+	 * type of another package. A direct call could not be linked there.
+	 */
+	private static final Method SHARE = ClassUtils.getMethod(QuorumLockManager.class, "share", Lease.class);
+
+	private static final Method LEAVE = ClassUtils.getMethod(SHARE.getReturnType(), "leave");
 
 	private final QuorumLockManager manager;
 
@@ -51,7 +64,9 @@ final class QuorumLockClient implements LockClient {
 	}
 
 	private static Runnable acquire(QuorumLockManager manager, LeaseRequest request) throws InterruptedException {
-		return manager.share(manager.acquire(request.withWaitTime(Duration.ofMinutes(1))))::leave;
+		Lease lease = manager.acquire(request.withWaitTime(Duration.ofMinutes(1)));
+		Object shared = ReflectionUtils.invokeMethod(SHARE, manager, lease);
+		return () -> ReflectionUtils.invokeMethod(LEAVE, shared);
 	}
 
 	@Override

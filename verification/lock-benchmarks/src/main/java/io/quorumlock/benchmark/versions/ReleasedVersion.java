@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 
+import io.quorumlock.testkit.Project;
+
 /** Builds a released version from the history of the repository. */
 public final class ReleasedVersion {
 
@@ -15,7 +17,7 @@ public final class ReleasedVersion {
 	 * databases. The jar is built only once.
 	 */
 	public static String jar(String version) {
-		ProcessBuilder script = new ProcessBuilder(System.getProperty("released"), version,
+		ProcessBuilder script = new ProcessBuilder(Project.ROOT.resolve("src/release/released").toString(), version,
 				System.getProperty("target", "target"), "core", "redis", "jdbc")
 			.redirectError(ProcessBuilder.Redirect.INHERIT);
 		script.environment().put("CLASSPATH", System.getProperty("java.class.path"));
