@@ -82,8 +82,8 @@ final class FaultResults {
 			- On etcd, Quorum Lock served all calls in %s s, and etcd's own lock in %s s. Quorum Lock needed about its
 			  default wait time, so some of its calls fail in a larger burst.
 
-			The kind of machine and the versions were the same as for the failures, and `-Dworkloads=overload` measures only
-			this section.
+			The kind of machine and the versions were the same as for the failures, and `-Dworkloads=overload`
+			measures only this section.
 			""";
 
 	private final ResultFile file = ResultFile.read("faults.md");

@@ -16,9 +16,9 @@ final class ResultsPage {
 
 			<!-- Written by GeneratedPageTests from the results of the benchmarks. Do not edit. -->
 
-			This page compares Quorum Lock with other lock libraries. In each run, the libraries and their servers shared
-			one small virtual machine, whose speed can differ by a factor of two or more between runs. Compare only the
-			figures for the same store and load, and do not expect the same figures in your system. Run the
+			This page compares Quorum Lock with other lock libraries. In each run, the libraries and their servers
+			shared one small virtual machine, whose speed can differ by a factor of two or more between runs. Compare
+			only the figures for the same store and load, and do not expect the same figures in your system. Run the
 			commands in the root of the repository. `verification/lock-benchmarks/README.md` describes what they need.
 			""";
 
