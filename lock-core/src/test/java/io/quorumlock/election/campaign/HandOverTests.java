@@ -1,6 +1,7 @@
 package io.quorumlock.election.campaign;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -20,6 +21,7 @@ import io.quorumlock.election.RevokeCause;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Participation;
+import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.Test;
@@ -464,6 +466,27 @@ class HandOverTests {
 		assertThat(one.last(LeadershipRevoked.class).cause()).isEqualTo(RevokeCause.TENURE);
 		this.cluster.pass(Duration.ofSeconds(34));
 		assertThat(one.leads()).isTrue();
+	}
+
+	/** The guide recommends this command for the databases that pass no messages. */
+	@Test
+	void stepDownWithALongCooldownMovesTheRoleWithoutMessages() {
+		RoleSettings polling = Roles.withLease(RoleSettings.defaults(), Duration.ofSeconds(30), Duration.ofSeconds(5));
+		TestCandidate leader = candidate(polling);
+		TestCandidate follower = candidate(polling);
+		for (TestCandidate each : List.of(leader, follower)) {
+			each.client.connections().forEach(SimulatedConnection::deafen);
+			each.campaign();
+			this.cluster.pass(Duration.ofSeconds(6));
+		}
+		for (int handOver = 0; handOver < 30; handOver++) {
+			command(leader, new LeadershipCommand.StepDown(null, Duration.ofSeconds(10), null));
+			this.cluster.pass(Duration.ofSeconds(20));
+			assertThat(follower.leads()).as("hand-over %d", handOver).isTrue();
+			TestCandidate former = leader;
+			leader = follower;
+			follower = former;
+		}
 	}
 
 	@Test
