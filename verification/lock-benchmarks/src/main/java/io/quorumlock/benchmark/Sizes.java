@@ -44,6 +44,7 @@ final class Sizes {
 			- It releases them, and then acquires and releases a million other names as fast as the store allows,
 			  so that as many as possible are in the store at the same time.
 			- It stays idle, so that the entries of free locks can be removed.
+			- It uses 50,000 further names.
 
 			The columns mean:
 
@@ -56,8 +57,10 @@ final class Sizes {
 			  A free lock keeps its entry for at least a minute, so the names that the measurement itself has used
 			  count too.
 
-			On a database, the instance removes old entries once a minute. Redis removes them while it grants new
-			names, so an idle Redis keeps them. The first calls after the idle time do that work, and are slower.
+			On a database, the instance begins to remove old entries once a minute. With a million entries, that
+			work can outlast the idle time, and locks are slower until it has ended. Redis removes old entries while
+			it grants new names, so an idle Redis keeps them. The calls after the idle time do that work, and are
+			slower.
 			""";
 
 	private static final int AT_A_TIME = 200;
