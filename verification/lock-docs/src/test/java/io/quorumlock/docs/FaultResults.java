@@ -79,8 +79,8 @@ final class FaultResults {
 			- On Redis, Quorum Lock served all calls in %s s, and ShedLock in %s s. Spring Integration took %s s.
 			  Redisson took %s s, and %s calls failed.
 			- On MongoDB, Quorum Lock served all calls in %s s, and ShedLock in %s s.
-			- On etcd, Quorum Lock served all calls in %s s, and etcd's own lock in %s s. Quorum Lock needed about its
-			  default wait time, so some of its calls fail in a larger burst.
+			- On etcd, the burst was more than Quorum Lock could serve within its default wait time of 5 s, so %s calls
+			  failed. With etcd's own lock, the calls could wait for a minute, and all were served in %s s.
 
 			The kind of machine and the versions were the same as for the failures, and `-Dworkloads=overload`
 			measures only this section.
@@ -123,15 +123,16 @@ final class FaultResults {
 		}
 		Table first = this.file.table("Burst" + OVERLOADED);
 		Table second = this.file.table("Burst" + SECOND);
+		ResultsPage.require(second.number("Quorum Lock, etcd", FAILED) > 0, "the burst on etcd was too large");
 		ResultsPage.require(Math.abs(second.number("Quorum Lock, etcd", DURATION) - 5) < 1.5,
-				"that is about the default wait time");
+				"the calls ended at about the default wait time");
 		return OVERLOAD.formatted(servedAll(first, "Quorum Lock, PostgreSQL"),
 				first.cell("ShedLock, PostgreSQL", DURATION), failed(first, "ShedLock, PostgreSQL"),
 				failed(first, "Spring Integration, PostgreSQL"), failed(first, "`pg_advisory_lock`"),
 				servedAll(first, "Quorum Lock, 1 Redis"), servedAll(first, "ShedLock, Redis"),
 				servedAll(first, "Spring Integration, Redis"), first.cell("Redisson `RLock`", DURATION),
 				failed(first, "Redisson `RLock`"), servedAll(second, "Quorum Lock, MongoDB"),
-				servedAll(second, "ShedLock, MongoDB"), servedAll(second, "Quorum Lock, etcd"),
+				servedAll(second, "ShedLock, MongoDB"), failed(second, "Quorum Lock, etcd"),
 				servedAll(second, "etcd lease"));
 	}
 
