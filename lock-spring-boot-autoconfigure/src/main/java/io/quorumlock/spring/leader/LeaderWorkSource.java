@@ -19,7 +19,7 @@ import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
-import io.quorumlock.spring.method.call.MethodCall;
+import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.observation.LockObservationContext;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import org.jspecify.annotations.Nullable;
@@ -163,13 +163,13 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 	}
 
 	@Override
-	public @Nullable Object withoutLease(MethodCall call, RuntimeException refusal) throws Throwable {
+	public @Nullable Object withoutLease(LockedWork work, RuntimeException refusal) throws Throwable {
 		if (isManaged()) {
 			// Never call a fallback here, because the container would take its normal
 			// return for success
 			throw refusal;
 		}
-		return this.definition.style().refused(call, refusal);
+		return this.definition.style().refused(work, refusal);
 	}
 
 }

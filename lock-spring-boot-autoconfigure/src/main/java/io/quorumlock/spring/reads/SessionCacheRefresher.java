@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.log.WarnOnce;
-import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.call.AmbientTransaction;
+import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -82,13 +82,9 @@ public final class SessionCacheRefresher {
 		this.attributes = attributes;
 	}
 
-	/** Does the work of {@link AmbientTransaction#beforeMethod}. */
-	public AmbientTransaction.@Nullable Scope beforeMethod(MethodCall method, boolean acquired) {
-		if (!mayBeOutdated(acquired)) {
-			return null;
-		}
-		return begin(new Call(() -> InvalidAnnotation.describe(method.targetClass(), method.method())),
-				propagation(method));
+	/** Does the work of {@link AmbientTransaction#beforeWork}. */
+	public AmbientTransaction.@Nullable Scope beforeWork(LockedWork work, boolean acquired) {
+		return mayBeOutdated(acquired) ? begin(new Call(work::describe), propagation(work)) : null;
 	}
 
 	/**
@@ -130,9 +126,9 @@ public final class SessionCacheRefresher {
 				&& TransactionSynchronizationManager.isSynchronizationActive();
 	}
 
-	private int propagation(MethodCall method) {
+	private int propagation(LockedWork work) {
 		TransactionAttributeSource source = this.attributes;
-		TransactionAttribute attribute = (source != null)
+		TransactionAttribute attribute = (source != null && work instanceof MethodCall method)
 				? source.getTransactionAttribute(method.method(), method.targetClass()) : null;
 		return (attribute != null) ? attribute.getPropagationBehavior() : TransactionDefinition.PROPAGATION_SUPPORTS;
 	}

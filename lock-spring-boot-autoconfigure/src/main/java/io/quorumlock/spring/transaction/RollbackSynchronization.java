@@ -5,6 +5,7 @@ import javax.sql.DataSource;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.spring.method.call.AmbientTransaction;
+import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;
 
@@ -41,22 +42,22 @@ final class RollbackSynchronization implements TransactionSynchronization {
 	}
 
 	/** Runs a locked call, and tells its exception whether it was rolled back. */
-	static @Nullable Object around(MethodCall call, AmbientTransaction.LockedCall work) throws Throwable {
+	static @Nullable Object around(LockedWork work, AmbientTransaction.LockedCall call) throws Throwable {
 		if (CURRENT.get() != null || LeaseScope.depth() > 0
 				|| TransactionSynchronizationManager.isActualTransactionActive()) {
-			return work.run();
+			return call.run();
 		}
 		RollbackSynchronization synchronization = new RollbackSynchronization();
 		CURRENT.set(synchronization);
 		try {
-			return work.run();
+			return call.run();
 		}
 		catch (Exception ex) {
 			Throwable cause = ex;
 			for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
 				if (cause instanceof LeaseLostException lost) {
 					lost.setRolledBack(synchronization.rolledBack && !synchronization.mayHaveWrittenElsewhere
-							&& synchronization.encloses(call));
+							&& work instanceof MethodCall method && synchronization.encloses(method));
 				}
 				cause = cause.getCause();
 			}

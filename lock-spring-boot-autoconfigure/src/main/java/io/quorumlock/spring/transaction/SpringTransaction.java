@@ -11,6 +11,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.AmbientTransaction;
+import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.reads.SessionCacheRefresher;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +50,8 @@ public final class SpringTransaction implements AmbientTransaction {
 	}
 
 	@Override
-	public @Nullable Object watch(MethodCall call, LockedCall work) throws Throwable {
-		return RollbackSynchronization.around(call, work);
+	public @Nullable Object watch(LockedWork work, LockedCall call) throws Throwable {
+		return RollbackSynchronization.around(work, call);
 	}
 
 	@Override
@@ -95,8 +96,8 @@ public final class SpringTransaction implements AmbientTransaction {
 	}
 
 	@Override
-	public @Nullable Scope beforeMethod(MethodCall call, boolean acquired) {
-		return (this.reads != null) ? this.reads.beforeMethod(call, acquired) : null;
+	public @Nullable Scope beforeWork(LockedWork work, boolean acquired) {
+		return (this.reads != null) ? this.reads.beforeWork(work, acquired) : null;
 	}
 
 	@Override

@@ -18,7 +18,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.order.CallingMethod;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
-import io.quorumlock.spring.method.call.MethodCall;
+import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.observation.LockObservationContext;
 import org.jspecify.annotations.Nullable;
@@ -163,9 +163,9 @@ record LockLeaseSource(LockManager locks, LeaseRequest request, List<String> leg
 	}
 
 	@Override
-	public @Nullable Object withoutLease(MethodCall call, RuntimeException refusal) throws Throwable {
+	public @Nullable Object withoutLease(LockedWork work, RuntimeException refusal) throws Throwable {
 		return this.definition.skips(refusal) ? this.definition.style().skipped()
-				: this.definition.style().refused(call, refusal);
+				: this.definition.style().refused(work, refusal);
 	}
 
 }

@@ -76,12 +76,12 @@ public interface AmbientTransaction {
 
 	/**
 	 * Deals with the data that the caller has read before it held the lock. This method
-	 * is called just before the annotated method, whose lease is already the current one.
+	 * is called just before the work, whose lease is already the current one.
 	 * @param acquired whether the call has taken a lock or a key that the caller did not
 	 * hold yet
-	 * @return a scope to close when the method has returned, or {@code null}
+	 * @return a scope to close when the work has returned, or {@code null}
 	 */
-	default @Nullable Scope beforeMethod(MethodCall call, boolean acquired) {
+	default @Nullable Scope beforeWork(LockedWork work, boolean acquired) {
 		return null;
 	}
 
@@ -97,8 +97,8 @@ public interface AmbientTransaction {
 	 * Runs a call whose work ends when its method returns, and tracks what becomes of its
 	 * transactions.
 	 */
-	default @Nullable Object watch(MethodCall call, LockedCall work) throws Throwable {
-		return work.run();
+	default @Nullable Object watch(LockedWork work, LockedCall call) throws Throwable {
+		return call.run();
 	}
 
 	/** A whole call, from acquiring the lock to releasing it. */

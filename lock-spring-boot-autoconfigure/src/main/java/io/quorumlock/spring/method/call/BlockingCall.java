@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * An object serves one call and is used only by the caller's thread. For how the store
  * grants a lease, see {@code Attempt} in the core module.
  */
-final class BlockingCall {
+public final class BlockingCall {
 
 	private final AmbientTransaction transaction;
 
@@ -50,21 +50,28 @@ final class BlockingCall {
 
 	private final CallStyle style;
 
-	private final MethodCall call;
+	private final LockedWork work;
 
 	/** Whether this call has acquired a lease, instead of only joining one. */
 	private boolean acquired;
 
-	BlockingCall(AmbientTransaction transaction, CallObservations observations, CallLeaseSource source,
-			MethodCall call) {
+	private BlockingCall(AmbientTransaction transaction, CallObservations observations, CallLeaseSource source,
+			LockedWork work) {
 		this.transaction = transaction;
 		this.observations = observations;
 		this.source = source;
 		this.style = source.style();
-		this.call = call;
+		this.work = work;
 	}
 
-	@Nullable Object run() throws Throwable {
+	/** Makes one call, and returns its result. */
+	public static @Nullable Object run(AmbientTransaction transaction, CallObservations observations,
+			CallLeaseSource source, LockedWork work) throws Throwable {
+		BlockingCall call = new BlockingCall(transaction, observations, source, work);
+		return call.style.isStage() ? call.joinOrAcquire() : transaction.watch(work, call::joinOrAcquire);
+	}
+
+	private @Nullable Object joinOrAcquire() throws Throwable {
 		StackSpaceCheck.toJoin();
 		SharedLease outer = LeaseScope.find(this.source.origin(), this.source.lock());
 		if (outer != null && outer.allows(this.source.access()) && outer.join()) {
@@ -168,9 +175,9 @@ final class BlockingCall {
 		LossInterrupt interrupt = (this.style.onLeaseLost() == OnLeaseLost.INTERRUPT) ? new LossInterrupt(use.shared())
 				: null;
 		try (observed; interrupt) {
-			AmbientTransaction.Scope reads = this.transaction.beforeMethod(this.call, this.acquired);
+			AmbientTransaction.Scope reads = this.transaction.beforeWork(this.work, this.acquired);
 			try (reads) {
-				return this.call.invocation().proceed();
+				return this.work.proceed(use.lease());
 			}
 		}
 	}
@@ -186,7 +193,7 @@ final class BlockingCall {
 			return runUnder(LeaseUse.withoutLease(), true);
 		}
 		try {
-			return this.source.withoutLease(this.call, refusal);
+			return this.source.withoutLease(this.work, refusal);
 		}
 		catch (RuntimeException ex) {
 			if (ex == refusal && this.style.isStage()) {

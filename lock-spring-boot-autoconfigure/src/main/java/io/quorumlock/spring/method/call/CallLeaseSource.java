@@ -94,6 +94,6 @@ public interface CallLeaseSource {
 	 * Returns the result of a refused call: an empty result, or the result of a fallback.
 	 * @throws Throwable the refusal, or the exception of a fallback
 	 */
-	@Nullable Object withoutLease(MethodCall call, RuntimeException refusal) throws Throwable;
+	@Nullable Object withoutLease(LockedWork work, RuntimeException refusal) throws Throwable;
 
 }

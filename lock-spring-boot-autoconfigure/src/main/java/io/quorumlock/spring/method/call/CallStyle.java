@@ -42,8 +42,8 @@ public record CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLos
 	 * @throws Throwable the refusal if no fallback accepts it, or the fallback's
 	 * exception
 	 */
-	public @Nullable Object refused(MethodCall call, RuntimeException refusal) throws Throwable {
-		if (this.fallback != null) {
+	public @Nullable Object refused(LockedWork work, RuntimeException refusal) throws Throwable {
+		if (this.fallback != null && work instanceof MethodCall call) {
 			return this.fallback.call(call, refusal);
 		}
 		throw refusal;

@@ -74,9 +74,7 @@ public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
 		if (source.style().returnStyle() == ReturnStyle.PUBLISHER) {
 			return new PublisherCall(this.transaction.get(), this.observations.get(), source, call).run();
 		}
-		AmbientTransaction ambient = this.transaction.get();
-		BlockingCall blocking = new BlockingCall(ambient, this.observations.get(), source, call);
-		return source.style().isStage() ? blocking.run() : ambient.watch(call, blocking::run);
+		return BlockingCall.run(this.transaction.get(), this.observations.get(), source, call);
 	}
 
 	private D definition(MethodCall call) {

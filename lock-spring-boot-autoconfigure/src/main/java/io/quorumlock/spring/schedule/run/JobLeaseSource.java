@@ -9,6 +9,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
+import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.observation.LockObservationContext;
@@ -115,8 +116,8 @@ public final class JobLeaseSource implements CallLeaseSource {
 	}
 
 	@Override
-	public @Nullable Object withoutLease(MethodCall call, RuntimeException refusal) throws Throwable {
-		return this.unscheduled.withoutLease(call, refusal);
+	public @Nullable Object withoutLease(LockedWork work, RuntimeException refusal) throws Throwable {
+		return this.unscheduled.withoutLease(work, refusal);
 	}
 
 }
