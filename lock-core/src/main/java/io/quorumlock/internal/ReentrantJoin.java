@@ -66,6 +66,19 @@ public final class ReentrantJoin {
 	}
 
 	/**
+	 * Joins the calls that already run under a certain lease, if there are any.
+	 * @param held the leases of the caller
+	 */
+	public static ReentrantJoin ofLease(List<SharedLease> held, Lease lease) {
+		for (SharedLease shared : held) {
+			if (shared.lease() == lease && shared.join()) {
+				return new ReentrantJoin(lease.lock(), List.of(shared), List.of(), null);
+			}
+		}
+		return NONE;
+	}
+
+	/**
 	 * Joins the leases that hold any key of a request.
 	 * @param held the leases of the caller, the outermost first
 	 * @param source the object that grants the lock

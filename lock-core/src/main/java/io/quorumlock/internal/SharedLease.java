@@ -21,6 +21,8 @@ public final class SharedLease {
 
 	private static final CompletionStage<Void> GONE = CompletableFuture.completedStage(null);
 
+	private static final Supplier<CompletionStage<Void>> NO_RELEASE = () -> GONE;
+
 	/**
 	 * Identifies where the lease was acquired. Only invocations with the same source
 	 * share it.
@@ -63,6 +65,17 @@ public final class SharedLease {
 		this.source = source;
 		this.lease = lease;
 		this.release = release;
+	}
+
+	/** Wraps a lease that its holder releases, and not the invocations. */
+	public static SharedLease borrowed(Object source, Lease lease) {
+		// A combined lease is its own source, so that nested calls join only its parts
+		return new SharedLease((lease instanceof CombinedLease) ? lease : source, lease, NO_RELEASE);
+	}
+
+	/** Returns whether the holder may release the lease while invocations use it. */
+	public boolean isBorrowed() {
+		return this.release == NO_RELEASE;
 	}
 
 	/** Returns the underlying lease. */

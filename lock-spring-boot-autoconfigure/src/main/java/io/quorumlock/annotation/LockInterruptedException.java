@@ -4,8 +4,9 @@ import io.quorumlock.LockName;
 
 /**
  * Thrown if a thread is interrupted while it waits for the lock of a
- * {@link DistributedLock} method. The method did not run, and the call holds no lock. The
- * library sets the thread's interrupt flag again before it throws this exception.
+ * {@link DistributedLock} method, or of a block of {@code LockTemplate}. The method or
+ * block did not run, and the call holds no lock. The library sets the thread's interrupt
+ * flag again before it throws this exception.
  */
 public final class LockInterruptedException extends RuntimeException {
 
@@ -19,9 +20,9 @@ public final class LockInterruptedException extends RuntimeException {
 	 * @param cause the interruption
 	 */
 	public LockInterruptedException(LockName lock, InterruptedException cause) {
-		super("Interrupted while waiting for lock '" + lock + "'; the method did not run, and no lock is held. That "
-				+ "is normal if the application is shutting down or the task was cancelled. The interrupt flag of the "
-				+ "thread is still set", cause);
+		super("Interrupted while waiting for lock '" + lock + "'; the locked code did not run, and no lock is held. "
+				+ "That is normal if the application is shutting down or the task was cancelled. The interrupt flag of "
+				+ "the thread is still set", cause);
 		this.lock = lock;
 	}
 

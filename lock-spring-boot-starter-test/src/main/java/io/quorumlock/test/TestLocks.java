@@ -26,6 +26,8 @@ import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
+import io.quorumlock.template.LockTemplate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -53,8 +55,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * In a Spring Boot test, the in-memory store has as many servers as {@code lock.nodes}
  * lists, or one server if that property is not set. In a test without Spring, pass
- * {@link #lockManager()} or {@link #leaderElection()} to the class that you test, and
- * close this object afterwards.
+ * {@link #lockTemplate()}, {@link #lockManager()} or {@link #leaderElection()} to the
+ * class that you test, and close this object afterwards.
  * <p>
  * Prefer this class to a mock. If a test replaces the {@code LockManager} with a
  * {@code @MockitoBean}, the library uses no store. A {@code @DistributedLock} method asks
@@ -154,6 +156,17 @@ public final class TestLocks implements AutoCloseable {
 	 */
 	public QuorumLockManager lockManager() {
 		return this.lockManager;
+	}
+
+	/**
+	 * Returns a template for a test without Spring. It takes its locks from the
+	 * {@link #lockManager()}, and knows nothing of transactions. In a Spring Boot test,
+	 * inject the {@link LockTemplate} bean instead.
+	 * @return the template
+	 * @since 1.0.0
+	 */
+	public LockTemplate lockTemplate() {
+		return DefaultLockTemplate.of(this.lockManager, this.time);
 	}
 
 	/**

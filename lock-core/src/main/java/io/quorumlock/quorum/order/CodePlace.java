@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param caller the application's innermost frame, or {@code null} if there is none
  * @param thread the name of the thread, which is shown if nothing else is known
  */
-record CodePlace(@Nullable Method method, @Nullable StackFrame caller, String thread) {
+public record CodePlace(@Nullable Method method, @Nullable StackFrame caller, String thread) {
 
 	private static final StackWalker WALKER = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
@@ -23,6 +23,17 @@ record CodePlace(@Nullable Method method, @Nullable StackFrame caller, String th
 		Method method = CallingMethod.current();
 		return WALKER.walk((frames) -> new CodePlace(method, caller(frames.iterator(), method != null),
 				Thread.currentThread().getName()));
+	}
+
+	/**
+	 * Finds the application's code that has made this thread's innermost call to a class.
+	 * @return a text such as {@code at com.example.Bank.book(Bank.java:7)}, or
+	 * {@code null} if there is no such call, or if only frameworks have made it
+	 */
+	public static @Nullable String ofCallTo(Class<?> callee) {
+		StackFrame caller = WALKER.walk(
+				(frames) -> caller(frames.dropWhile((frame) -> frame.getDeclaringClass() != callee).iterator(), false));
+		return (caller != null) ? at(caller) : null;
 	}
 
 	private static @Nullable StackFrame caller(Iterator<StackFrame> frames, boolean isMethodKnown) {

@@ -29,7 +29,7 @@ enum FrameKind {
 	/** The packages of this library that a request can pass through. */
 	private static final Pattern OWN_PACKAGES = Pattern
 		.compile("io\\.quorumlock(\\.(annotation|election|internal|job|kotlin|listener|quorum|shedlock|spring"
-				+ "|test|time)(\\..+)?)?");
+				+ "|template|test|time)(\\..+)?)?");
 
 	/** Holds ordinals, because a constant would tie this library to the JDK's classes. */
 	private static final ClassValue<Integer> KINDS = new ClassValue<>() {

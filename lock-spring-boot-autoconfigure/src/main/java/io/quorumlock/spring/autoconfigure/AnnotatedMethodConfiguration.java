@@ -12,9 +12,11 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.boot.OptionalLibrary;
@@ -27,6 +29,7 @@ import io.quorumlock.spring.leader.RunOnGrantListener;
 import io.quorumlock.spring.leader.SkipListener;
 import io.quorumlock.spring.lock.advice.AsyncCacheWriteWarning;
 import io.quorumlock.spring.lock.advice.CachedValueInterceptor;
+import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
 import io.quorumlock.spring.lock.advice.LockDefinitionReader;
 import io.quorumlock.spring.lock.advice.LockInspection;
 import io.quorumlock.spring.lock.advice.LockInspection.Manager;
@@ -46,6 +49,7 @@ import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.template.LockTemplate;
 import org.aopalliance.intercept.MethodInterceptor;
 
 import org.springframework.aop.Advisor;
@@ -89,12 +93,30 @@ class AnnotatedMethodConfiguration {
 			ObjectProvider<LockSettings> settings, ObjectProvider<WouldHaveBlockedReporter> reports,
 			ObjectProvider<JobCoordinator> coordinator, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
-		LockLeaseSourceResolver sources = new LockLeaseSourceResolver(locks::getObject,
-				isObserving(environment) ? reports::getObject : null, coordinator::getObject,
-				takesFormerArrayKeys(environment));
+		LockLeaseSourceResolver sources = lockSources(locks, reports, coordinator, environment);
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
 				new CachedValueInterceptor(
 						leased(reader(settings, environment, beanFactory), sources, transaction, observations)));
+	}
+
+	// Lock4j has a bean named "lockTemplate"
+	@Bean
+	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
+	static LockTemplate quorumLockTemplate(ObjectProvider<LockManager> locks,
+			ObjectProvider<AmbientTransaction> transaction, ObjectProvider<CallObservations> observations,
+			LockSettings lockSettings, ObjectProvider<WouldHaveBlockedReporter> reports,
+			ObjectProvider<JobCoordinator> coordinator, Environment environment) {
+		return new DefaultLockTemplate(lockSources(locks, reports, coordinator, environment), lockSettings::timesOfLock,
+				// In observe mode, the refusal of the lock manager is reported instead
+				isObserving(environment) ? LockPolicy.NONE : lockSettings.policy(),
+				() -> transaction.getIfAvailable(() -> AmbientTransaction.NONE), observations::getObject);
+	}
+
+	private static LockLeaseSourceResolver lockSources(ObjectProvider<LockManager> locks,
+			ObjectProvider<WouldHaveBlockedReporter> reports, ObjectProvider<JobCoordinator> coordinator,
+			Environment environment) {
+		return new LockLeaseSourceResolver(locks::getObject, isObserving(environment) ? reports::getObject : null,
+				coordinator::getObject, takesFormerArrayKeys(environment));
 	}
 
 	// This advice runs inside the lock's advice, to see the method's own lock
@@ -187,6 +209,11 @@ class AnnotatedMethodConfiguration {
 					public boolean fencesTransactions() {
 						return beanFactory.containsBean("lockTransactionFence")
 								|| beanFactory.containsBean("lockMongoTransactionFence");
+					}
+
+					@Override
+					public boolean isUsedByTemplate() {
+						return LockUsage.mayUseTemplate(beanFactory);
 					}
 
 					@Override

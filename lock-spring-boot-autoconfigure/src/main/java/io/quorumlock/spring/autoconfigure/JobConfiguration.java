@@ -113,7 +113,7 @@ class JobConfiguration {
 
 	private static Function<LockName, LeaseRequest> itemRequests(Supplier<LockSettings> settings) {
 		return (item) -> {
-			LockTimes times = settings.get().times(settings.get().names().keyOf(item.name()));
+			LockTimes times = settings.get().timesOfLock(item.name());
 			// An item needs no minimum hold time, because its saved run already keeps it
 			// from being repeated.
 			return new LeaseRequest(item, times.leaseTime(), times.waitTime(), times.maxHold(), null, null);

@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.spring.listener.UnlockedContainers;
 import io.quorumlock.spring.schedule.item.UnlockedJobs;
+import io.quorumlock.template.LockTemplate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,13 +17,19 @@ import org.springframework.core.env.Environment;
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for applications in which locks are
  * switched off. It logs a warning, and provides replacements that work without locks for
- * the job and listener container beans.
+ * the template, the jobs and the listener containers.
  */
 @AutoConfiguration(after = LockAutoConfiguration.class)
 @ConditionalOnMissingBean(LockAutoConfiguration.class)
 public final class LocksDisabledAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(LocksDisabledAutoConfiguration.class);
+
+	@Bean
+	@ConditionalOnMissingBean
+	LockTemplate quorumLockTemplate() {
+		return LockTemplate.withoutLocks();
+	}
 
 	@Bean
 	UnlockedJobs lockJobs() {
@@ -40,7 +47,8 @@ public final class LocksDisabledAutoConfiguration {
 			.equals(Binder.get(environment).bind("lock.enabled", Boolean.class).orElse(null));
 		return () -> logger.warn(
 				"Locks are off, because {}. Methods with @DistributedLock or @LeaderOnly run on every instance, "
-						+ "even at the same time. In production, remove that setting",
+						+ "even at the same time. So do the blocks of LockTemplate, and the library provides no "
+						+ "LockManager. In production, remove that setting",
 				isSwitchedOff ? "'lock.enabled' is false" : "LockAutoConfiguration is excluded");
 	}
 

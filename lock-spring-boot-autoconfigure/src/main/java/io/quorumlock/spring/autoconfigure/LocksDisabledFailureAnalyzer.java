@@ -37,7 +37,8 @@ class LocksDisabledFailureAnalyzer extends AbstractFailureAnalyzer<NoSuchBeanDef
 		}
 		String name = type.getSimpleName();
 		return new FailureAnalysis("A bean asks for a " + name + ", but there is none, as 'lock.enabled' is 'false'.",
-				"Inject ObjectProvider<" + name + "> so that the bean also works without locks, define your own " + name
+				"Inject " + ((type == LockManager.class) ? "LockTemplate or " : "") + "ObjectProvider<" + name
+						+ "> so that the bean also works without locks, define your own " + name
 						+ " bean, or remove 'lock.enabled=false'.",
 				cause);
 	}

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.template.LockTemplate;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
@@ -28,12 +29,14 @@ final class ShutdownOrder {
 	}
 
 	/**
-	 * Makes Spring destroy the jobs, the annotated beans and the executors before all
-	 * lock managers and elections that do not depend on them.
+	 * Makes Spring destroy the jobs, the annotated beans, the template and the executors
+	 * before all lock managers and elections that do not depend on them.
 	 */
 	void register(Collection<String> annotated) {
 		List<String> workers = new ArrayList<>(List.of("lockScheduledRuns"));
 		workers.addAll(annotated);
+		// The beans that use the template are destroyed before it
+		workers.addAll(names(LockTemplate.class));
 		workers.addAll(names(Executor.class));
 		// In Spring Framework 6, runs of reactive scheduled methods are cancelled only
 		// when this post-processor is destroyed.

@@ -3,6 +3,8 @@ package io.quorumlock.spring.autoconfigure;
 import java.util.List;
 
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.autoconfigure.store.NoStoreCheck;
 import io.quorumlock.spring.autoconfigure.store.UnsupportedStoreCheck;
 import io.quorumlock.spring.leader.LeaderInspection;
@@ -61,6 +63,10 @@ final class StartupChecks
 		List<LeasedMethod> methods = annotated.methods();
 		new Resilience4jCheck(this.beans).check(methods);
 		SchedulingCheck.check(methods, this.beans, this.context.getEnvironment());
+		if (!this.properties.locks().isEmpty() && LockUsage.usesTemplate(this.beans)) {
+			// The template would find an invalid time only at its first call
+			this.properties.locks().keySet().forEach(this.beans.getBean(LockSettings.class)::times);
+		}
 	}
 
 	@Override

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LockedWork;
@@ -27,6 +28,7 @@ import org.springframework.transaction.interceptor.TransactionAttribute;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Makes a locked method see what the previous holder of its lock has written, although
@@ -83,8 +85,8 @@ public final class SessionCacheRefresher {
 	}
 
 	/** Does the work of {@link AmbientTransaction#beforeWork}. */
-	public AmbientTransaction.@Nullable Scope beforeWork(LockedWork work, boolean acquired) {
-		return mayBeOutdated(acquired) ? begin(new Call(work::describe), propagation(work)) : null;
+	public AmbientTransaction.@Nullable Scope beforeWork(LockedWork work, SharedLease shared, boolean acquired) {
+		return mayBeOutdated(acquired) ? begin(new Call(work::describe, shared.isBorrowed()), propagation(work)) : null;
 	}
 
 	/**
@@ -92,7 +94,8 @@ public final class SessionCacheRefresher {
 	 * @param caller names the method that has passed the action
 	 */
 	public AmbientTransaction.@Nullable Scope beforeAction(Supplier<String> caller, boolean acquired) {
-		return mayBeOutdated(acquired) ? begin(new Call(caller), TransactionDefinition.PROPAGATION_SUPPORTS) : null;
+		return mayBeOutdated(acquired) ? begin(new Call(caller, false), TransactionDefinition.PROPAGATION_SUPPORTS)
+				: null;
 	}
 
 	private static boolean mayBeOutdated(boolean acquired) {
@@ -135,13 +138,14 @@ public final class SessionCacheRefresher {
 
 	private void withinTransaction(Call call) {
 		PendingRefresh.settle();
+		String remedy = call.isLeaseBorrowed ? "Begin the transaction inside the block" : LOCK_FIRST;
 		resources().forEach((key, resource) -> {
 			if (this.snapshots.isMongoTransaction(resource)) {
-				call.outdated("its caller's MongoDB transaction reads from a snapshot", LOCK_FIRST);
+				call.outdated("its caller's MongoDB transaction reads from a snapshot", remedy);
 			}
 			else if (this.snapshots.isJdbcSnapshot(key, resource)) {
 				call.outdated("its caller's transaction reads from a snapshot (REPEATABLE READ or stricter)",
-						LOCK_FIRST + ", or give the transaction the isolation level READ COMMITTED");
+						remedy + ", or give the transaction the isolation level READ COMMITTED");
 			}
 		});
 		refresh(call);
@@ -219,6 +223,9 @@ public final class SessionCacheRefresher {
 
 		private final Supplier<String> name;
 
+		/** Whether the caller may have held the lease before its transaction began. */
+		private final boolean isLeaseBorrowed;
+
 		/** The call without a transaction within which this one runs. */
 		private final @Nullable Call outer = SessionCacheRefresher.this.outsideTransaction.get();
 
@@ -247,8 +254,9 @@ public final class SessionCacheRefresher {
 		 */
 		private @Nullable Supplier<RuntimeException> refusal;
 
-		Call(Supplier<String> name) {
-			this.name = name;
+		Call(Supplier<String> name, boolean isLeaseBorrowed) {
+			this.name = SingletonSupplier.of(name);
+			this.isLeaseBorrowed = isLeaseBorrowed;
 		}
 
 		Stream<Call> withOuterCalls() {
@@ -265,6 +273,9 @@ public final class SessionCacheRefresher {
 		@Override
 		public void outdatedIf(BooleanSupplier condition, String reason, String remedy) {
 			if (!this.refreshed) {
+				// The commit may come after a block has returned, whose place is then
+				// unknown
+				String unused = this.name.get();
 				addCheck(() -> {
 					if (condition.getAsBoolean()) {
 						warnOfOutdatedData(reason, remedy);

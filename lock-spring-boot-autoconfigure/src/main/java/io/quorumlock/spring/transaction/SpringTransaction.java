@@ -1,5 +1,6 @@
 package io.quorumlock.spring.transaction;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -8,7 +9,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockName;
+import io.quorumlock.internal.CombinedLease;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LockedWork;
@@ -78,7 +81,7 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	@Override
 	public @Nullable CompletionStage<Void> keep(SharedLease lease) {
-		if (!isActive()) {
+		if (!isActive() || (lease.isBorrowed() && TransactionSynchronizationManager.isCurrentTransactionReadOnly())) {
 			return null;
 		}
 		enter(lease);
@@ -96,8 +99,8 @@ public final class SpringTransaction implements AmbientTransaction {
 	}
 
 	@Override
-	public @Nullable Scope beforeWork(LockedWork work, boolean acquired) {
-		return (this.reads != null) ? this.reads.beforeWork(work, acquired) : null;
+	public @Nullable Scope beforeWork(LockedWork work, SharedLease shared, boolean acquired) {
+		return (this.reads != null) ? this.reads.beforeWork(work, shared, acquired) : null;
 	}
 
 	@Override
@@ -106,13 +109,15 @@ public final class SpringTransaction implements AmbientTransaction {
 			return;
 		}
 		TransactionFence found = this.fence.get();
-		if (found != null) {
-			found.join(lease.lease());
-		}
-		this.missingFence.check(lease.lease());
 		NonJdbcFence further = this.furtherFence.get();
-		if (further != null) {
-			further.join(lease.lease());
+		for (Lease part : CombinedLease.partsOf(lease.lease())) {
+			if (found != null) {
+				found.join(part);
+			}
+			this.missingFence.check(part);
+			if (further != null) {
+				further.join(part);
+			}
 		}
 	}
 
@@ -136,6 +141,24 @@ public final class SpringTransaction implements AmbientTransaction {
 	private void bind(Kept kept) {
 		TransactionSynchronizationManager.unbindResourceIfPossible(this);
 		TransactionSynchronizationManager.bindResource(this, kept);
+	}
+
+	/** Keeps a transaction from committing if a lease that it keeps has ended. */
+	static void ensureHeldAtCommit(SharedLease kept) {
+		try {
+			kept.lease().ensureHeld();
+		}
+		catch (LeaseLostException ex) {
+			if (!kept.isBorrowed()) {
+				throw ex;
+			}
+			LeaseLostException explained = new LeaseLostException(ex.getLock(), Duration.ZERO, ex.getToken(),
+					"has ended before the commit of a transaction in which LockTemplate ran a block under it. If your "
+							+ "code releases the lease that early, begin the transaction inside the block, or let "
+							+ "LockTemplate take the lock");
+			explained.initCause(ex);
+			throw explained;
+		}
 	}
 
 	static boolean isActive() {
@@ -175,7 +198,7 @@ public final class SpringTransaction implements AmbientTransaction {
 
 		@Override
 		public void beforeCommit(boolean readOnly) {
-			this.leases.forEach((each) -> each.lease().ensureHeld());
+			this.leases.forEach(SpringTransaction::ensureHeldAtCommit);
 		}
 
 		@Override

@@ -54,7 +54,8 @@ class ArchitectureTests {
 
 	static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
 		.withImportOption(new ImportOption.DoNotIncludeJars())
-		.importPackages("io.quorumlock.annotation", "io.quorumlock.job", "io.quorumlock.spring");
+		.importPackages("io.quorumlock.annotation", "io.quorumlock.job", "io.quorumlock.template",
+				"io.quorumlock.spring");
 
 	@Test
 	void packagesHaveNoCycles() {
@@ -241,6 +242,9 @@ class ArchitectureTests {
 	void onlyTheClassesForCoroutinesNeedKotlin() {
 		check(noClasses().that()
 			.haveNameNotMatching(".*\\.(LeaseElement|ReactorLeases|SuspendingExecution|CoroutineWork)(\\$.*)?")
+			.and()
+			// Has an annotation that only the Kotlin compiler reads
+			.doNotHaveSimpleName("LockTemplate")
 			.and()
 			.haveNameNotMatching(".*\\.KotlinNullability\\$Reflection")
 			.should()

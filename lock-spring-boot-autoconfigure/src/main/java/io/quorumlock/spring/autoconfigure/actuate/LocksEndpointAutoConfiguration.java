@@ -45,8 +45,7 @@ public final class LocksEndpointAutoConfiguration {
 		if (resolver != null && resolver.accessFor(ID, Access.READ_ONLY) == Access.UNRESTRICTED) {
 			lockManager.engine().monitor().acceptForcedReleases();
 		}
-		ConfiguredTimeResolver times = new ConfiguredTimeResolver(
-				(name) -> settings.times(settings.names().keyOf(name)), properties);
+		ConfiguredTimeResolver times = new ConfiguredTimeResolver(settings::timesOfLock, properties);
 		LockInspection inspection = scanner.inspection(LockInspection.class);
 		return new LocksEndpoint(lockManager.engine(), () -> times.of(inspection.times()));
 	}

@@ -6,6 +6,9 @@ import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.listener.LeaderContainers;
+import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
+import io.quorumlock.spring.lock.advice.LockMode;
+import io.quorumlock.template.LockTemplate;
 
 /**
  * The beans through which an application takes locks or roles in code. All of them are of
@@ -15,8 +18,8 @@ import io.quorumlock.listener.LeaderContainers;
  */
 enum LockApi {
 
-	LOCK_MANAGER(true, true), LEADER_ELECTION(true, true), JOBS(true, false), LOCK_REGISTRY(false, true),
-	LEADER_CONTAINERS(false, false), SHEDLOCK_PROVIDER(false, false);
+	LOCK_MANAGER(true, true), LOCK_TEMPLATE(true, true), LEADER_ELECTION(true, true), JOBS(true, false),
+	LOCK_REGISTRY(false, true), LEADER_CONTAINERS(false, false), SHEDLOCK_PROVIDER(false, false);
 
 	/** Whether a field or a parameter of this type makes the usage possible. */
 	private final boolean suggestsUsage;
@@ -37,13 +40,16 @@ enum LockApi {
 		return of(type).anyMatch((api) -> api.suggestsUsage);
 	}
 
-	static boolean provesUsage(Class<?> type) {
-		return of(type).anyMatch((api) -> api.provesUsage);
+	/** In observe mode, the template works without getting its locks. */
+	static boolean provesUsage(Class<?> type, LockMode mode) {
+		return of(type).anyMatch((api) -> api.provesUsage && (api != LOCK_TEMPLATE || mode != LockMode.OBSERVE));
 	}
 
 	private static Stream<LockApi> of(Class<?> type) {
 		return Stream.of(values()).filter((api) -> switch (api) {
 			case LOCK_MANAGER -> LockManager.class.isAssignableFrom(type);
+			// A template of the application, such as a mock, needs no store
+			case LOCK_TEMPLATE -> type == LockTemplate.class || type == DefaultLockTemplate.class;
 			case LEADER_ELECTION -> LeaderElection.class.isAssignableFrom(type);
 			case JOBS -> Jobs.class.isAssignableFrom(type);
 			case LEADER_CONTAINERS -> LeaderContainers.class.isAssignableFrom(type);

@@ -11,8 +11,10 @@ import java.util.stream.Stream;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
 import io.quorumlock.spring.lock.advice.LockMode;
 import io.quorumlock.spring.method.AnnotatedBeans;
+import io.quorumlock.template.LockTemplate;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
@@ -44,7 +46,7 @@ public enum LockUsage {
 	static LockUsage of(ConfigurableListableBeanFactory beans, LockMode mode) {
 		AnnotatedBeans annotated = AnnotatedBeans.definedIn(beans);
 		if (annotated.has(LeaderOnly.class) || (mode != LockMode.OBSERVE && annotated.has(DistributedLock.class))
-				|| anyBean(beans, (name, type) -> LockApi.provesUsage(type) && isInjected(beans, name))) {
+				|| anyBean(beans, (name, type) -> LockApi.provesUsage(type, mode) && isInjected(beans, name))) {
 			return CERTAIN;
 		}
 		return (!annotated.names().isEmpty() || anyBean(beans, (name, type) -> mentionsLocks(type))) ? POSSIBLE : NONE;
@@ -79,10 +81,26 @@ public enum LockUsage {
 		return AnnotatedBeans.definedIn(beans).has(LeaderOnly.class);
 	}
 
-	/** Returns whether a bean of the application has been given a lock manager. */
+	/**
+	 * Returns whether a bean of the application has been given a lock manager or the
+	 * template.
+	 */
 	public static boolean locksInCode(ConfigurableListableBeanFactory beans) {
-		return Stream.of(beans.getBeanNamesForType(LockManager.class, false, false))
-			.anyMatch((name) -> isInjected(beans, name));
+		return isInjected(beans, LockManager.class) || isInjected(beans, LockTemplate.class);
+	}
+
+	/**
+	 * Returns whether a bean of the application has been given the library's template.
+	 */
+	public static boolean usesTemplate(ConfigurableListableBeanFactory beans) {
+		return Stream.of(beans.getBeanNamesForType(LockTemplate.class, false, false))
+			.anyMatch((name) -> beans.getSingleton(name) instanceof DefaultLockTemplate && isInjected(beans, name));
+	}
+
+	/** Returns whether a bean of the application has a template, or will ask for one. */
+	public static boolean mayUseTemplate(ConfigurableListableBeanFactory beans) {
+		return isInjected(beans, LockTemplate.class) || anyBean(beans,
+				(name, type) -> isOfApplication(beans, name) && asksFor(type, LockTemplate.class::equals));
 	}
 
 	/**
@@ -119,6 +137,10 @@ public enum LockUsage {
 		boolean asks = Stream.concat(parameters, Stream.of(type.getDeclaredFields()).map(Field::getType))
 			.anyMatch(wanted);
 		return asks || (type.getSuperclass() != null && asksFor(type.getSuperclass(), wanted));
+	}
+
+	private static boolean isInjected(ConfigurableListableBeanFactory beans, Class<?> type) {
+		return Stream.of(beans.getBeanNamesForType(type, false, false)).anyMatch((name) -> isInjected(beans, name));
 	}
 
 	private static boolean isInjected(ConfigurableListableBeanFactory beans, String name) {

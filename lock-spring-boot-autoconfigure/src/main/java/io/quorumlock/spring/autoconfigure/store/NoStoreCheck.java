@@ -4,9 +4,11 @@ import java.util.function.Supplier;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
+import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 
 /**
@@ -20,6 +22,10 @@ public final class NoStoreCheck {
 	}
 
 	public static void check(ConfigurableListableBeanFactory beans, LockProperties properties) {
+		if (LockUsage.usesTemplate(beans) && !BeanNames.has(beans, LockManager.class)) {
+			// The template would notice only at its first call
+			throw new NoSuchBeanDefinitionException(LockManager.class, "the LockTemplate needs it");
+		}
 		RuntimeException failure = failure(beans);
 		if (failure != null && needsStore(beans, properties)) {
 			throw failure;

@@ -203,9 +203,12 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 					.log("lock.locks.{} has no effect, because it matches several locks: {}. Set the property in a "
 							+ "configuration file, with the exact name of the lock", key, fitting);
 			}
-			// The properties may be meant for the items of a job. If the policy requires
-			// declared names, they may also declare a name for calls of the lock manager
-			else if (this.policy.declared() == null && (this.coordinator == null || !this.coordinator.mayHaveItems())) {
+			// The properties may be meant for the template or for the items of a job. If
+			// the
+			// policy requires declared names, they may also declare a name for calls of
+			// the lock manager
+			else if (this.policy.declared() == null && (this.coordinator == null || !this.coordinator.mayHaveItems())
+					&& !this.manager.isUsedByTemplate()) {
 				logger.atWarn()
 					.addKeyValue("lock", key)
 					.log("lock.locks.{} is configured, but no @DistributedLock has that name. Known names: {}. Use "
@@ -232,6 +235,9 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		boolean exists();
 
 		boolean fencesTransactions();
+
+		/** Returns whether the application may take locks with the template. */
+		boolean isUsedByTemplate();
 
 		/** Makes the lock manager refuse requests of the other kind for a name. */
 		void declare(String name, LockAccess access);

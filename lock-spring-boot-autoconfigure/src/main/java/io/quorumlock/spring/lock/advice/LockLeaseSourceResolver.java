@@ -1,6 +1,7 @@
 package io.quorumlock.spring.lock.advice;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -76,7 +77,7 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 	@Override
 	public @Nullable CallLeaseSource source(LockDefinition definition, MethodCall call) {
 		if (this.observed != null) {
-			return observed(definition, call, this.observed.get());
+			return observed(definition, () -> definition.keys(call, this.formerArrayKeys), this.observed.get());
 		}
 		JobDefinition job = definition.job();
 		CallKeys keys = definition.keys(call, this.formerArrayKeys);
@@ -94,12 +95,23 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 				: JobLeaseSource.of(this.coordinator.get().claimFromCode(call, exclusive), locked, once);
 	}
 
-	private @Nullable CallLeaseSource observed(LockDefinition definition, MethodCall call,
+	/** Returns the source for a block of the template, which is never a scheduled run. */
+	@Nullable CallLeaseSource source(LockDefinition definition, LockName lock) {
+		return (this.observed != null) ? observed(definition, () -> new CallKeys(lock, List.of()), this.observed.get())
+				: new LockLeaseSource(this.locks.get(), definition.request(lock), List.of(), definition, null);
+	}
+
+	/** Returns the {@linkplain CallLeaseSource#origin() origin} of all sources. */
+	Object origin() {
+		return this.locks.get();
+	}
+
+	private @Nullable CallLeaseSource observed(LockDefinition definition, Supplier<CallKeys> ofCall,
 			WouldHaveBlockedReporter reports) {
 		CallKeys keys;
 		LeaseRequest request;
 		try {
-			keys = definition.keys(call, this.formerArrayKeys);
+			keys = ofCall.get();
 			request = definition.request(keys.lock()).withWaitTime(Duration.ZERO);
 		}
 		catch (IllegalArgumentException ex) {

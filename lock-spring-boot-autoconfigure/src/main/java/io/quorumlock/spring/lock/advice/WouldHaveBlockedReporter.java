@@ -39,7 +39,8 @@ public final class WouldHaveBlockedReporter {
 		this.publisher = publisher;
 		this.ticker = ticker;
 		logger.warn("lock.mode is 'observe': @DistributedLock methods run even if they do not get their lock, so "
-				+ "calls can overlap. Set lock.mode=enforce to enforce the locks");
+				+ "calls can overlap. So do the blocks of LockTemplate, whereas LockManager still enforces its locks. "
+				+ "Set lock.mode=enforce to enforce the locks");
 	}
 
 	/** Reports a call that runs without its lock. */

@@ -81,7 +81,7 @@ public interface AmbientTransaction {
 	 * hold yet
 	 * @return a scope to close when the work has returned, or {@code null}
 	 */
-	default @Nullable Scope beforeWork(LockedWork work, boolean acquired) {
+	default @Nullable Scope beforeWork(LockedWork work, SharedLease shared, boolean acquired) {
 		return null;
 	}
 

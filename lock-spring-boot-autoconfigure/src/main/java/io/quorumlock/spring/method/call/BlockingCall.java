@@ -16,8 +16,9 @@ import io.quorumlock.spring.observation.call.CallObservations;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of an annotated method whose caller waits for the lease on its own thread. It
- * handles methods with a plain result and methods that return a future.
+ * One call whose caller waits for the lease on its own thread. It handles annotated
+ * methods with a plain result, annotated methods that return a future, and the blocks of
+ * the template, to which everything applies that is said here about methods.
  * <p>
  * A call takes these steps:
  * <ol>
@@ -118,7 +119,9 @@ public final class BlockingCall {
 		Lease lease;
 		try {
 			this.transaction.check(this.source.lock());
-			observation = this.observations.start(this.source::observation, null);
+			if (this.source.isObserved()) {
+				observation = this.observations.start(this.source::observation, null);
+			}
 			lease = this.source.remainder(reentry).acquire();
 		}
 		catch (RuntimeException ex) {
@@ -175,7 +178,7 @@ public final class BlockingCall {
 		LossInterrupt interrupt = (this.style.onLeaseLost() == OnLeaseLost.INTERRUPT) ? new LossInterrupt(use.shared())
 				: null;
 		try (observed; interrupt) {
-			AmbientTransaction.Scope reads = this.transaction.beforeWork(this.work, this.acquired);
+			AmbientTransaction.Scope reads = this.transaction.beforeWork(this.work, use.shared(), this.acquired);
 			try (reads) {
 				return this.work.proceed(use.lease());
 			}

@@ -45,6 +45,11 @@ public interface CallLeaseSource {
 		return this;
 	}
 
+	/** Returns whether the call is observed, which it is unless it acquires nothing. */
+	default boolean isObserved() {
+		return true;
+	}
+
 	/** Creates the context for the Micrometer observation of the call. */
 	LockObservationContext observation();
 
