@@ -104,7 +104,7 @@ public final class SharedLease {
 	}
 
 	/** Returns the parts of a {@link CombinedLease}, and otherwise this lease. */
-	List<SharedLease> parts() {
+	public List<SharedLease> parts() {
 		return (this.lease instanceof CombinedLease combined) ? combined.parts() : List.of(this);
 	}
 

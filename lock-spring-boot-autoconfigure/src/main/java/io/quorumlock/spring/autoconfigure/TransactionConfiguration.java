@@ -15,6 +15,8 @@ import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionFence;
 import io.quorumlock.spring.transaction.TransactionListeners;
 
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -24,6 +26,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.ImportRuntimeHints;
 import org.springframework.core.env.Environment;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.interceptor.TransactionAttributeSource;
 
 /**
@@ -49,14 +52,17 @@ class TransactionConfiguration {
 		// Observe mode leaves earlier reads alone, because it must not change what the
 		// application does
 		return new TransactionListeners(fence::getIfAvailable,
-				AnnotatedMethodConfiguration.isObserving(environment) ? null : earlierReads(beans, environment));
+				AnnotatedMethodConfiguration.isObserving(environment) ? null : earlierReads(beans, environment),
+				BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class, true,
+						false).length > 1);
 	}
 
 	@Bean
 	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence,
-			ObjectProvider<NonJdbcFence> furtherFence, TransactionListeners lockTransactionListeners) {
+			ObjectProvider<NonJdbcFence> furtherFence, TransactionListeners lockTransactionListeners,
+			BeanFactory beans) {
 		return new SpringTransaction(properties.transaction(), fence::getIfAvailable, furtherFence::getIfAvailable,
-				lockTransactionListeners.missingFence(), lockTransactionListeners.reads());
+				lockTransactionListeners, beans);
 	}
 
 	private static SessionCacheRefresher earlierReads(ConfigurableListableBeanFactory beans, Environment environment) {

@@ -19,13 +19,16 @@ import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.reads.SessionCacheRefresher;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Connects a lock to the Spring transaction that is already running on the calling
  * thread. {@link WithinTransaction} decides whether the lock is kept until that
- * transaction ends.
+ * transaction ends. With several transaction managers, that is the innermost transaction,
+ * and also the one that the {@link JoinedTransactionFinder} names.
  */
 public final class SpringTransaction implements AmbientTransaction {
 
@@ -41,15 +44,20 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	private final MissingFenceWarning missingFence;
 
+	private final OpenTransactions open;
+
+	private final JoinedTransactionFinder joined;
+
 	/** Creates the link to the transactions of all calling threads. */
 	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
-			Supplier<@Nullable NonJdbcFence> furtherFence, MissingFenceWarning missingFence,
-			@Nullable SessionCacheRefresher reads) {
+			Supplier<@Nullable NonJdbcFence> furtherFence, TransactionListeners listeners, BeanFactory beans) {
 		this.policy = policy;
 		this.fence = fence;
 		this.furtherFence = furtherFence;
-		this.missingFence = missingFence;
-		this.reads = reads;
+		this.missingFence = listeners.missingFence();
+		this.reads = listeners.reads();
+		this.open = listeners.open();
+		this.joined = new JoinedTransactionFinder(this.open, beans);
 	}
 
 	@Override
@@ -70,12 +78,13 @@ public final class SpringTransaction implements AmbientTransaction {
 	public List<SharedLease> kept() {
 		Kept innermost = bound();
 		if (innermost == null) {
-			return List.of();
+			return this.open.kept();
 		}
 		List<SharedLease> leases = new ArrayList<>();
 		for (Kept kept = innermost; kept != null; kept = kept.outer) {
 			leases.addAll(0, kept.leases);
 		}
+		leases.addAll(0, this.open.kept());
 		return leases;
 	}
 
@@ -100,7 +109,23 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	@Override
 	public @Nullable Scope beforeWork(LockedWork work, SharedLease shared, boolean acquired) {
+		OpenTransaction outer = (this.policy != WithinTransaction.IMMEDIATE)
+				? this.joined.find(work, shared.lease(), acquired) : null;
+		if (outer != null) {
+			shared.parts().forEach((part) -> keepIn(outer, part));
+		}
 		return (this.reads != null) ? this.reads.beforeWork(work, shared, acquired) : null;
+	}
+
+	/** Lets a transaction keep a lease, although it is not the innermost transaction. */
+	private void keepIn(OpenTransaction outer, SharedLease lease) {
+		TransactionExecution execution = outer.execution();
+		if (outer.keep(lease) && outer.mayWrite() && execution != null) {
+			TransactionFence found = this.fence.get();
+			if (found != null) {
+				found.join(lease.lease(), execution);
+			}
+		}
 	}
 
 	@Override

@@ -173,15 +173,30 @@ public final class TransactionFence {
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease) {
-		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || LeaseTransactionListener.isCommitting()
-				|| lease.lock().isRole() || !FenceTokenSelector.canFence(lease)) {
+		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+				&& !LeaseTransactionListener.isCommitting()) {
+			join(lease, fenced());
+		}
+	}
+
+	/**
+	 * Does the same for one transaction that may write, whatever the state of the
+	 * transactions that run within it.
+	 */
+	void join(Lease lease, TransactionExecution outer) {
+		join(lease, BoundConnections.dataSources()
+			.filter((dataSource) -> BoundConnections.isOf(outer, dataSource) && this.databases.isFenced(dataSource)));
+	}
+
+	private void join(Lease lease, Stream<DataSource> dataSources) {
+		if (lease.lock().isRole() || !FenceTokenSelector.canFence(lease)) {
 			return;
 		}
 		this.unfenced.checkRunning();
 		if (!FenceTokenSelector.isReader(lease)) {
-			fenced().forEach((dataSource) -> pass(List.of(lease), false, dataSource));
+			dataSources.forEach((dataSource) -> pass(List.of(lease), false, dataSource));
 		}
-		else if (fenced().findAny().isPresent()) {
+		else if (dataSources.findAny().isPresent()) {
 			this.lateReaders.warn(lease);
 		}
 	}

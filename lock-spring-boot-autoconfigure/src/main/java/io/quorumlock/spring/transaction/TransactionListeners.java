@@ -3,6 +3,7 @@ package io.quorumlock.spring.transaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.quorumlock.spring.reads.SessionCacheRefresher;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.ConfigurableTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionManager;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 
 /**
@@ -25,16 +27,22 @@ public final class TransactionListeners implements TransactionExecutionListener 
 
 	private final @Nullable SessionCacheRefresher reads;
 
+	private final OpenTransactions open;
+
 	private final List<TransactionExecutionListener> unbound;
 
 	/**
 	 * Creates the listeners.
 	 * @param reads deals with the data that was read before a lock, or {@code null} to
 	 * leave that data alone
+	 * @param severalManagers whether the application has more than one transaction
+	 * manager
 	 */
-	public TransactionListeners(Supplier<@Nullable TransactionFence> fence, @Nullable SessionCacheRefresher reads) {
+	public TransactionListeners(Supplier<@Nullable TransactionFence> fence, @Nullable SessionCacheRefresher reads,
+			boolean severalManagers) {
 		this.leases = new LeaseTransactionListener(fence);
 		this.reads = reads;
+		this.open = new OpenTransactions(severalManagers);
 		this.unbound = around(List.of(), null);
 	}
 
@@ -46,11 +54,32 @@ public final class TransactionListeners implements TransactionExecutionListener 
 		return this.reads;
 	}
 
+	OpenTransactions open() {
+		return this.open;
+	}
+
+	/**
+	 * Returns the object that stands for a manager in {@link OpenTransactions}, or
+	 * {@code null} if its transactions are not recorded.
+	 */
+	static @Nullable Object trackerOf(@Nullable TransactionManager manager) {
+		if (!(manager instanceof ConfigurableTransactionManager configurable)) {
+			return null;
+		}
+		return configurable.getTransactionExecutionListeners()
+			.stream()
+			.flatMap((each) -> (each instanceof TransactionListeners all) ? all.unbound.stream() : Stream.of(each))
+			.filter(OpenTransactions.Tracker.class::isInstance)
+			.findFirst()
+			.orElse(null);
+	}
+
 	/** Adds the listeners to a transaction manager, in place of any that it has got. */
 	public void addTo(ConfigurableTransactionManager manager) {
 		List<TransactionExecutionListener> others = new ArrayList<>(manager.getTransactionExecutionListeners());
 		others.removeIf((each) -> each instanceof TransactionListeners || each instanceof LeaseTransactionListener
-				|| each instanceof MissingFenceWarning || each instanceof RefreshListener);
+				|| each instanceof MissingFenceWarning || each instanceof RefreshListener
+				|| each instanceof OpenTransactions.Tracker);
 		manager.setTransactionExecutionListeners(
 				around(others, (manager instanceof AbstractPlatformTransactionManager blocking) ? blocking : null));
 	}
@@ -65,6 +94,9 @@ public final class TransactionListeners implements TransactionExecutionListener 
 			@Nullable AbstractPlatformTransactionManager owner) {
 		List<TransactionExecutionListener> all = new ArrayList<>(others);
 		all.add(0, (owner != null) ? this.leases.boundTo(owner) : this.leases);
+		if (this.open.hasSeveralManagers()) {
+			all.add(1, this.open.new Tracker(owner));
+		}
 		all.add(this.missingFence);
 		if (this.reads != null) {
 			all.add(new RefreshListener(this.reads, owner));
