@@ -44,8 +44,10 @@ public final class LeaseLostException extends LockException {
 	 * Returns whether the call is known to have been rolled back. That is so if the
 	 * outermost locked method began its own blocking transaction with
 	 * {@code @Transactional}, used no other transaction or {@code DataSource}, and the
-	 * rollback succeeded. Other effects remain, such as an email or the work of another
-	 * thread.
+	 * rollback succeeded. For a block of {@code LockTemplate} or an action of
+	 * {@link LockManager#execute}, it is enough that it began exactly one such
+	 * transaction. Other effects remain, such as an email, the work of another thread, or
+	 * a statement that a block has sent outside of its transaction.
 	 * @return {@code false} if some or all of the work may have been committed
 	 */
 	public boolean isRolledBack() {

@@ -2,6 +2,7 @@ package io.quorumlock.quorum;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
@@ -32,6 +33,24 @@ final class LockedExecution {
 
 	<T extends @Nullable Object, E extends Exception> T run(LeaseRequest request, LockedAction<T, E> action)
 			throws E, InterruptedException {
+		Consumer<@Nullable Throwable> ended = this.context.beforeCall();
+		Throwable failure = null;
+		try {
+			return runLocked(request, action);
+		}
+		catch (Throwable ex) {
+			failure = ex;
+			throw ex;
+		}
+		finally {
+			if (ended != null) {
+				ended.accept(failure);
+			}
+		}
+	}
+
+	private <T extends @Nullable Object, E extends Exception> T runLocked(LeaseRequest request,
+			LockedAction<T, E> action) throws E, InterruptedException {
 		SharedLease shared = joinOrAcquire(request);
 		try {
 			Lease lease = shared.lease();
@@ -72,7 +91,7 @@ final class LockedExecution {
 
 	private SharedLease acquire(LeaseRequest request) throws InterruptedException {
 		this.acquired = true;
-		return this.locks.share(this.locks.acquire(request));
+		return this.locks.share(this.locks.acquireWithOneOf(request, List.of()));
 	}
 
 	private <T extends @Nullable Object, E extends Exception> T runInContext(LockedAction<T, E> action, Lease lease)

@@ -7,6 +7,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.internal.LibraryRequest;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -63,7 +64,8 @@ public final class QuorumLockProvider implements ExtensibleLockProvider {
 		LeaseRequest request = new LeaseRequest(lockName(configuration.getName()), null, null, bounds.max(),
 				bounds.min(), null);
 		try {
-			return this.attempt.acquire(request).map((lease) -> new LeasedSimpleLock(configuration, lease));
+			return LibraryRequest.run(() -> this.attempt.acquire(request))
+				.map((lease) -> new LeasedSimpleLock(configuration, lease));
 		}
 		catch (InterruptedException ex) {
 			throw interrupted(configuration.getName(), ex);

@@ -16,6 +16,7 @@ import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.TermLifecycle;
+import io.quorumlock.quorum.engine.ActionContext;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,13 +55,21 @@ final class CampaignLeadership implements Leadership {
 	@Override
 	public Optional<FencingToken> term() {
 		LeaderGate gate = gate();
-		return (gate != null && gate.isOpen()) ? Optional.of(gate.lease().fencingToken()) : Optional.empty();
+		if (gate == null || !gate.isOpen()) {
+			return Optional.empty();
+		}
+		callers().tokenRead(gate.lease().lock());
+		return Optional.of(gate.lease().fencingToken());
 	}
 
 	@Override
 	public Optional<Lease> enter() {
 		LeaderGate gate = gate();
-		return (gate != null) ? Optional.ofNullable(gate.enter()) : Optional.empty();
+		return (gate != null) ? Optional.ofNullable(gate.enter()).map(callers()::watch) : Optional.empty();
+	}
+
+	private ActionContext callers() {
+		return this.campaign.context.engine().actionContext();
 	}
 
 	@Override

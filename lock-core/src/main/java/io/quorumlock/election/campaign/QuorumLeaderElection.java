@@ -21,6 +21,7 @@ import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.RoleEventDispatcher;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPreparation;
+import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.engine.LockEngine;
 import org.jspecify.annotations.Nullable;
@@ -168,7 +169,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 			LeaderGate gate = own.gate();
 			return (gate != null) ? gate.enter(true) : null;
 		}
-		return leadership.enter().orElse(null);
+		return LibraryRequest.run(leadership::enter).orElse(null);
 	}
 
 	@Override

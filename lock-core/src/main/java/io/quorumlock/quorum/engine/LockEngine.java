@@ -92,6 +92,8 @@ public class LockEngine {
 
 	private final StorePresence store = new StorePresence();
 
+	private volatile ActionContext actionContext = ActionContext.NONE;
+
 	private long lastLease;
 
 	private boolean closed;
@@ -288,6 +290,16 @@ public class LockEngine {
 			lease.begin(held);
 			result.accept(new AcquireResult.Acquired(held));
 		};
+	}
+
+	/** Returns what a framework knows about the callers of locks and roles. */
+	public ActionContext actionContext() {
+		return this.actionContext;
+	}
+
+	/** Connects the callers of locks and roles to a framework. */
+	public void setActionContext(ActionContext context) {
+		this.actionContext = context;
 	}
 
 	/** Returns whether the application has a store at all. */

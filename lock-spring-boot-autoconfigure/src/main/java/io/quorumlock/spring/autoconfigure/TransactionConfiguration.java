@@ -10,6 +10,8 @@ import io.quorumlock.spring.reads.SessionCache;
 import io.quorumlock.spring.reads.SessionCacheRefresher;
 import io.quorumlock.spring.reads.jpa.PersistenceContexts;
 import io.quorumlock.spring.reads.jpa.RefreshRuntimeHints;
+import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.spring.transaction.LeaseWatcher;
 import io.quorumlock.spring.transaction.NonJdbcFence;
 import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionFence;
@@ -48,13 +50,16 @@ class TransactionConfiguration {
 	// early for post-processors
 	@Bean
 	TransactionListeners lockTransactionListeners(ObjectProvider<TransactionFence> fence,
-			ConfigurableListableBeanFactory beans, Environment environment) {
+			ObjectProvider<NonJdbcFence> furtherFence, ConfigurableListableBeanFactory beans, Environment environment) {
 		// Observe mode leaves earlier reads alone, because it must not change what the
 		// application does
-		return new TransactionListeners(fence::getIfAvailable,
-				AnnotatedMethodConfiguration.isObserving(environment) ? null : earlierReads(beans, environment),
-				BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class, true,
-						false).length > 1);
+		SessionCacheRefresher reads = AnnotatedMethodConfiguration.isObserving(environment) ? null
+				: earlierReads(beans, environment);
+		int managers = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class, true,
+				false).length;
+		return new TransactionListeners(fence::getIfAvailable, reads, managers > 1,
+				() -> new LeaseWatcher.Settings(beans.getBean(LockProperties.class).transaction(),
+						fence.getIfAvailable(), furtherFence.getIfAvailable(), beans.getBean(TimeSource.class)));
 	}
 
 	@Bean

@@ -49,7 +49,7 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 
 	private TransactionalActionContext createActions() {
 		return new TransactionalActionContext(this.beans.getBean("lockTransaction", SpringTransaction.class),
-				this.beans.getBean(LockProperties.class).transaction(), listeners().reads());
+				this.beans.getBean(LockProperties.class).transaction(), listeners());
 	}
 
 	@Override

@@ -16,6 +16,7 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
+import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
@@ -69,7 +70,8 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 	private @Nullable Lease enter(Leadership leadership) {
 		// A scheduled run has an end, even if its method also runs on grant
 		boolean isContinuous = this.definition.isContinuous() && !JobCoordinator.isInScheduledWork();
-		return isContinuous ? QuorumLeaderElection.enterContinuous(leadership) : leadership.enter().orElse(null);
+		return isContinuous ? QuorumLeaderElection.enterContinuous(leadership)
+				: LibraryRequest.run(leadership::enter).orElse(null);
 	}
 
 	/**

@@ -98,6 +98,11 @@ public final class SessionCacheRefresher {
 				: null;
 	}
 
+	/** Notes what would be refreshed for a lease, without refreshing anything. */
+	public EarlierReads earlierReads(Lease lease) {
+		return followsOtherHolders(lease) ? EarlierReads.ofThread(this.caches) : EarlierReads.NONE;
+	}
+
 	private static boolean mayBeOutdated(boolean acquired) {
 		return !TransactionSynchronizationManager.getResourceMap().isEmpty() && followsOtherHolders(Lease.current())
 				&& (acquired || PendingRefresh.exists());

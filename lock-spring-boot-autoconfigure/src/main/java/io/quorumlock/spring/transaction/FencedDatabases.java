@@ -69,17 +69,24 @@ final class FencedDatabases {
 		return this.cleanup;
 	}
 
+	/** Returns whether a database is fenced. */
+	boolean covers(DataSource dataSource) {
+		return this.only == null || (DataSourceIdentity.matches(this.only, dataSource)
+				&& !(dataSource instanceof AbstractRoutingDataSource));
+	}
+
 	/** Returns whether a database is fenced, and warns once if it is not. */
 	boolean isFenced(DataSource dataSource) {
-		if (this.only != null && !DataSourceIdentity.matches(this.only, dataSource)) {
-			this.unfenced.onOther(dataSource);
-			return false;
+		if (this.only == null || covers(dataSource)) {
+			return true;
 		}
-		if (this.only != null && dataSource instanceof AbstractRoutingDataSource) {
+		if (DataSourceIdentity.matches(this.only, dataSource)) {
 			this.unfenced.onRouter();
-			return false;
 		}
-		return true;
+		else {
+			this.unfenced.onOther(dataSource);
+		}
+		return false;
 	}
 
 	/**

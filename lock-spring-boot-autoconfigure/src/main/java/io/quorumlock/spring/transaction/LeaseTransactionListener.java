@@ -1,5 +1,6 @@
 package io.quorumlock.spring.transaction;
 
+import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.quorumlock.internal.LeaseScope;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Rolls a transaction back instead of committing it if a lease of the thread has been
@@ -102,6 +104,16 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	 */
 	static boolean isCommitting() {
 		return COMMITTING.get() != null;
+	}
+
+	/**
+	 * Does the same for the innermost transaction, which a callback of the committing one
+	 * may have begun. Two transactions of the same name are taken for one.
+	 */
+	static boolean isInnermostCommitting() {
+		TransactionExecution committing = COMMITTING.get();
+		return committing != null && committing.getTransactionName()
+			.equals(Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), ""));
 	}
 
 	/**

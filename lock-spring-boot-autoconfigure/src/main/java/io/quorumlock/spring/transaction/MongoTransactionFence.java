@@ -285,6 +285,11 @@ public final class MongoTransactionFence implements NonJdbcFence {
 		}
 	}
 
+	@Override
+	public boolean covers(TransactionExecution transaction) {
+		return MongoSessions.of(transaction) != null;
+	}
+
 	private void join(Transaction transaction, Lease lease) {
 		if (FenceTokenSelector.isReader(lease)) {
 			this.lateReaders.warn(lease);

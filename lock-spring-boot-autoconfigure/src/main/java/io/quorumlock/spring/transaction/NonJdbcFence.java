@@ -3,6 +3,8 @@ package io.quorumlock.spring.transaction;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 
+import org.springframework.transaction.TransactionExecution;
+
 /**
  * Fences transactions that {@link TransactionFence} does not know, because they do not
  * use JDBC. The interface keeps their optional libraries away from
@@ -15,5 +17,8 @@ public interface NonJdbcFence {
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease);
+
+	/** Returns whether a transaction would be fenced if it had begun under a lock. */
+	boolean covers(TransactionExecution transaction);
 
 }

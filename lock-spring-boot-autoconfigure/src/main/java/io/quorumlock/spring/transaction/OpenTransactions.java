@@ -43,12 +43,9 @@ final class OpenTransactions {
 	 * part in Spring's synchronization. The result tells later whether they are over.
 	 */
 	List<OpenTransaction> writing() {
-		if (SpringTransaction.isActive() && all().stream().noneMatch(OpenTransaction::isInnermost)) {
-			// A transaction that begins to be tracked after its commit gets no such
-			// callback
-			if (LeaseTransactionListener.isCommitting()) {
-				return List.of();
-			}
+		// Once its commit has begun, a transaction would not report that it is over
+		if (SpringTransaction.isActive() && all().stream().noneMatch(OpenTransaction::isInnermost)
+				&& !LeaseTransactionListener.isInnermostCommitting()) {
 			add(new OpenTransaction(null, TransactionSynchronizationManager.isCurrentTransactionReadOnly()));
 		}
 		return all().isEmpty() ? List.of()

@@ -4,8 +4,6 @@ import javax.sql.DataSource;
 
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.internal.LeaseScope;
-import io.quorumlock.spring.method.call.AmbientTransaction;
-import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;
 
@@ -17,9 +15,11 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Tracks the transactions of an outermost locked call, to decide
- * {@link LeaseLostException#isRolledBack()}. Statements in auto-commit mode cannot be
- * seen, so a rollback counts only if its transaction has enclosed the whole method and
- * was never suspended. Only the thread of the call uses an object.
+ * {@link LeaseLostException#isRolledBack()}. A rollback counts only if it has ended the
+ * only transaction of the call, and if that was never suspended. Statements in
+ * auto-commit mode cannot be seen, so the transaction of an annotated method must also
+ * have enclosed the whole method. A block cannot declare a transaction, so it is taken to
+ * write only in its transaction. Only the thread of the call uses an object.
  */
 final class RollbackSynchronization implements TransactionSynchronization {
 
@@ -27,6 +27,8 @@ final class RollbackSynchronization implements TransactionSynchronization {
 
 	/** Ends the search in a chain of causes that has a cycle. */
 	private static final int MAX_CAUSES = 20;
+
+	private final @Nullable MethodCall method;
 
 	/** The name of the call's first transaction, once that has begun. */
 	private @Nullable String name;
@@ -38,34 +40,36 @@ final class RollbackSynchronization implements TransactionSynchronization {
 
 	private boolean rolledBack;
 
-	private RollbackSynchronization() {
+	private RollbackSynchronization(@Nullable MethodCall method) {
+		this.method = method;
 	}
 
-	/** Runs a locked call, and tells its exception whether it was rolled back. */
-	static @Nullable Object around(LockedWork work, AmbientTransaction.LockedCall call) throws Throwable {
+	/**
+	 * Begins to track a locked call, which must {@linkplain #end end} on the same thread.
+	 * @param method the annotated method, or {@code null} for a block
+	 * @return {@code null} if the call runs within a transaction or another locked call
+	 */
+	static @Nullable RollbackSynchronization begin(@Nullable MethodCall method) {
 		if (CURRENT.get() != null || LeaseScope.depth() > 0
 				|| TransactionSynchronizationManager.isActualTransactionActive()) {
-			return call.run();
+			return null;
 		}
-		RollbackSynchronization synchronization = new RollbackSynchronization();
+		RollbackSynchronization synchronization = new RollbackSynchronization(method);
 		CURRENT.set(synchronization);
-		try {
-			return call.run();
-		}
-		catch (Exception ex) {
-			Throwable cause = ex;
-			for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
-				if (cause instanceof LeaseLostException lost) {
-					lost.setRolledBack(synchronization.rolledBack && !synchronization.mayHaveWrittenElsewhere
-							&& work instanceof MethodCall method && synchronization.encloses(method));
-				}
-				cause = cause.getCause();
+		return synchronization;
+	}
+
+	/** Ends the call, and tells its exception whether it was rolled back. */
+	void end(@Nullable Throwable failure) {
+		// Keeps the entry, which the next call would have to allocate again
+		CURRENT.set(null);
+		Throwable cause = (failure instanceof Exception) ? failure : null;
+		for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
+			if (cause instanceof LeaseLostException lost) {
+				lost.setRolledBack(this.rolledBack && !this.mayHaveWrittenElsewhere
+						&& (this.method == null || encloses(this.method)));
 			}
-			throw ex;
-		}
-		finally {
-			// Keeps the entry, which the next call would have to allocate again
-			CURRENT.set(null);
+			cause = cause.getCause();
 		}
 	}
 

@@ -62,7 +62,22 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	@Override
 	public @Nullable Object watch(LockedWork work, LockedCall call) throws Throwable {
-		return RollbackSynchronization.around(work, call);
+		RollbackSynchronization rollback = RollbackSynchronization
+			.begin((work instanceof MethodCall method) ? method : null);
+		if (rollback == null) {
+			return call.run();
+		}
+		Throwable failure = null;
+		try {
+			return call.run();
+		}
+		catch (Throwable ex) {
+			failure = ex;
+			throw ex;
+		}
+		finally {
+			rollback.end(failure);
+		}
 	}
 
 	@Override
@@ -109,6 +124,9 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	@Override
 	public @Nullable Scope beforeWork(LockedWork work, SharedLease shared, boolean acquired) {
+		if (shared.lease() instanceof WatchedLease watched) {
+			watched.protect();
+		}
 		OpenTransaction outer = (this.policy != WithinTransaction.IMMEDIATE)
 				? this.joined.find(work, shared.lease(), acquired) : null;
 		if (outer != null) {

@@ -201,6 +201,13 @@ public final class TransactionFence {
 		}
 	}
 
+	/** Returns whether a transaction would be fenced if it had begun under a lock. */
+	boolean covers(TransactionExecution transaction) {
+		return BoundConnections.dataSources()
+			.anyMatch((dataSource) -> BoundConnections.isOf(transaction, dataSource)
+					&& this.databases.covers(dataSource));
+	}
+
 	/**
 	 * Commits the tokens that a transaction has raised, before its work is rolled back.
 	 */

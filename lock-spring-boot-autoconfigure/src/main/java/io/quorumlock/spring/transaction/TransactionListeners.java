@@ -29,6 +29,8 @@ public final class TransactionListeners implements TransactionExecutionListener 
 
 	private final OpenTransactions open;
 
+	private final LeaseWatcher watcher;
+
 	private final List<TransactionExecutionListener> unbound;
 
 	/**
@@ -39,10 +41,11 @@ public final class TransactionListeners implements TransactionExecutionListener 
 	 * manager
 	 */
 	public TransactionListeners(Supplier<@Nullable TransactionFence> fence, @Nullable SessionCacheRefresher reads,
-			boolean severalManagers) {
+			boolean severalManagers, Supplier<LeaseWatcher.Settings> settings) {
 		this.leases = new LeaseTransactionListener(fence);
 		this.reads = reads;
 		this.open = new OpenTransactions(severalManagers);
+		this.watcher = new LeaseWatcher(this.open, reads, settings);
 		this.unbound = around(List.of(), null);
 	}
 
@@ -52,6 +55,10 @@ public final class TransactionListeners implements TransactionExecutionListener 
 
 	public @Nullable SessionCacheRefresher reads() {
 		return this.reads;
+	}
+
+	LeaseWatcher watcher() {
+		return this.watcher;
 	}
 
 	OpenTransactions open() {
@@ -79,7 +86,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 		List<TransactionExecutionListener> others = new ArrayList<>(manager.getTransactionExecutionListeners());
 		others.removeIf((each) -> each instanceof TransactionListeners || each instanceof LeaseTransactionListener
 				|| each instanceof MissingFenceWarning || each instanceof RefreshListener
-				|| each instanceof OpenTransactions.Tracker);
+				|| each instanceof LeaseWatcher || each instanceof OpenTransactions.Tracker);
 		manager.setTransactionExecutionListeners(
 				around(others, (manager instanceof AbstractPlatformTransactionManager blocking) ? blocking : null));
 	}
@@ -98,6 +105,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 			all.add(1, this.open.new Tracker(owner));
 		}
 		all.add(this.missingFence);
+		all.add(this.watcher);
 		if (this.reads != null) {
 			all.add(new RefreshListener(this.reads, owner));
 		}

@@ -1,9 +1,11 @@
 package io.quorumlock.spring.transaction;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LockName;
 import io.quorumlock.internal.CombinedLease;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.log.WarnOnce;
@@ -21,7 +23,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Connects {@code LockManager.execute} to the caller's transaction and to the data that
  * the caller has read. Unlike an annotated method, {@code execute} promises to release
  * its lock when the action ends. If that is before a commit, each calling method gets one
- * warning.
+ * warning. The leases that code releases itself go to the {@link LeaseWatcher}.
  */
 public final class TransactionalActionContext implements ActionContext {
 
@@ -37,18 +39,40 @@ public final class TransactionalActionContext implements ActionContext {
 
 	private final @Nullable SessionCacheRefresher reads;
 
+	private final OpenTransactions open;
+
+	private final LeaseWatcher watcher;
+
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	public TransactionalActionContext(SpringTransaction transaction, WithinTransaction policy,
-			@Nullable SessionCacheRefresher reads) {
+			TransactionListeners listeners) {
 		this.transaction = transaction;
 		this.policy = policy;
-		this.reads = reads;
+		this.reads = listeners.reads();
+		this.open = listeners.open();
+		this.watcher = listeners.watcher();
 	}
 
 	@Override
 	public List<SharedLease> kept() {
 		return this.transaction.kept();
+	}
+
+	@Override
+	public Lease watch(Lease lease) {
+		return this.watcher.watch(lease);
+	}
+
+	@Override
+	public void tokenRead(LockName lock) {
+		this.watcher.tokenRead(lock);
+	}
+
+	@Override
+	public @Nullable Consumer<@Nullable Throwable> beforeCall() {
+		RollbackSynchronization rollback = RollbackSynchronization.begin(null);
+		return (rollback != null) ? rollback::end : null;
 	}
 
 	@Override
@@ -67,16 +91,15 @@ public final class TransactionalActionContext implements ActionContext {
 	}
 
 	private boolean commitsLater() {
-		return this.policy != WithinTransaction.IMMEDIATE && SpringTransaction.isActive()
-				&& !TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-				&& !LeaseTransactionListener.isCommitting();
+		return this.policy != WithinTransaction.IMMEDIATE && !this.open.writing().isEmpty();
 	}
 
 	private void warn(String caller) {
 		this.warnOnce.about(caller)
 			.log("{} takes a lock in code within a transaction, and releases it before the commit, so updates "
-					+ "can be lost. Begin the transaction inside the locked action, or use @DistributedLock. "
-					+ "You can ignore this warning if the action writes nothing in the caller's transaction", caller);
+					+ "can be lost. Take the lock with LockTemplate, which keeps it until the commit, or begin the "
+					+ "transaction inside the locked action. {}. You can ignore this warning if the action writes nothing "
+					+ "in the caller's transaction", caller, UnprotectedLeaseWarnings.TEMPLATE_FOLLOWS_MODES);
 	}
 
 	private static String caller() {

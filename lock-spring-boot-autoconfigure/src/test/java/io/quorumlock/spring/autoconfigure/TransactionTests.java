@@ -30,6 +30,9 @@ import org.springframework.transaction.annotation.Transactional;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.willThrow;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for locked methods and methods of the leader around, and within, transactions of
@@ -169,9 +172,8 @@ class TransactionTests {
 	@ParameterizedTest
 	@EnumSource
 	void errorInTheFenceReleasesTheLease(Kind kind) {
-		NonJdbcFence broken = (lease) -> {
-			throw new LinkageError("driver");
-		};
+		NonJdbcFence broken = mock();
+		willThrow(new LinkageError("driver")).given(broken).join(any());
 		Orders orders = run(
 				withFakes(kind).initializers((context) -> context.getBeanFactory().registerSingleton("fence", broken)));
 		assertThatExceptionOfType(LinkageError.class).isThrownBy(() -> orders.within(NOTHING));

@@ -243,6 +243,11 @@ class InvalidAnnotationTests {
 			}
 
 			@Override
+			public boolean isUsedByTemplate() {
+				return false;
+			}
+
+			@Override
 			public boolean exists() {
 				return lockManager;
 			}

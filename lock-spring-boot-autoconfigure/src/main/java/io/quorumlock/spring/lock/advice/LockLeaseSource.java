@@ -12,6 +12,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -74,7 +75,7 @@ record LockLeaseSource(LockManager locks, LeaseRequest request, List<String> leg
 		try (calling) {
 			Lease lease = (!this.legacyKeys.isEmpty() && this.locks instanceof QuorumLockManager chooser)
 					? chooser.acquireWithOneOf(this.request, this.legacyKeys)
-					: this.locks.acquire(withFirstLegacyKey());
+					: LibraryRequest.run(() -> this.locks.acquire(withFirstLegacyKey()));
 			if (lease == null && MockitoMocks.isMock(this.locks)) {
 				return LeaseScope.unlocked();
 			}

@@ -34,64 +34,69 @@ public abstract class ForwardingLease implements Lease {
 		return (lease instanceof ForwardingLease forwarding) ? unwrap(forwarding.lease) : lease;
 	}
 
+	/** Returns the lease to which a call is forwarded. */
+	protected Lease delegate() {
+		return this.lease;
+	}
+
 	@Override
 	public LockName lock() {
-		return this.lease.lock();
+		return delegate().lock();
 	}
 
 	@Override
 	public FencingToken fencingToken() {
-		return this.lease.fencingToken();
+		return delegate().fencingToken();
 	}
 
 	@Override
 	public int permits() {
-		return this.lease.permits();
+		return delegate().permits();
 	}
 
 	@Override
 	public LockAccess access() {
-		return this.lease.access();
+		return delegate().access();
 	}
 
 	@Override
 	public Duration remaining() {
-		return this.lease.remaining();
+		return delegate().remaining();
 	}
 
 	@Override
 	public boolean isHeld() {
-		return this.lease.isHeld();
+		return delegate().isHeld();
 	}
 
 	@Override
 	public void ensureHeld() {
-		this.lease.ensureHeld();
+		delegate().ensureHeld();
 	}
 
 	@Override
 	public void onLost(Runnable callback) {
-		this.lease.onLost(callback);
+		delegate().onLost(callback);
 	}
 
 	@Override
 	public boolean extend(@Nullable Duration maxHold, @Nullable Duration minHold) {
-		return this.lease.extend(maxHold, minHold);
+		return delegate().extend(maxHold, minHold);
 	}
 
 	@Override
 	public Checkpoint checkpoint(String name) {
-		return this.lease.checkpoint(name);
+		return delegate().checkpoint(name);
 	}
 
 	@Override
 	public CompletionStage<Void> release() {
-		return this.lease.release();
+		return delegate().release();
 	}
 
 	@Override
 	public void close() {
-		this.lease.close();
+		delegate().close();
 	}
 
 	@Override

@@ -17,6 +17,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
+import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.job.internal.RunScope;
@@ -91,7 +92,7 @@ record ItemRunner(JobState job, Supplier<JobStore> store, TimeSource time, Appli
 			return seen;
 		}
 		LeaseRequest request = this.requests.apply(item);
-		Lease lease = this.locks.tryAcquire(request).orElse(null);
+		Lease lease = LibraryRequest.run(() -> this.locks.tryAcquire(request)).orElse(null);
 		if (lease == null) {
 			return null;
 		}

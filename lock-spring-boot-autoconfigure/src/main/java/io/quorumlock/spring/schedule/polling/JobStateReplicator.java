@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.election.Leadership;
+import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.timing.JobTiming;
@@ -77,7 +78,7 @@ final class JobStateReplicator {
 		}
 		String role = this.job.declaredLock().role();
 		CompletableFuture<Optional<Lease>> acquisition = (role != null)
-				? CompletableFuture.completedFuture(this.roles.apply(role).enter())
+				? CompletableFuture.completedFuture(LibraryRequest.run(this.roles.apply(role)::enter))
 				: this.store.get().tryLock(lock, Duration.ZERO);
 		return acquisition.thenCompose((found) -> found
 			.map((lease) -> copy(this.job.repository().under(lease)).whenComplete((done, failure) -> lease.release()))

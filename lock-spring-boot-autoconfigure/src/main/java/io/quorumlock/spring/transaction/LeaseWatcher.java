@@ -1,0 +1,141 @@
+package io.quorumlock.spring.transaction;
+
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LockName;
+import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.LibraryRequest;
+import io.quorumlock.spring.reads.EarlierReads;
+import io.quorumlock.spring.reads.SessionCacheRefresher;
+import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.TransactionExecutionListener;
+import org.springframework.transaction.TransactionStatus;
+import org.springframework.util.function.SingletonSupplier;
+
+/**
+ * Notices transactions that are at risk under a lease which the application releases
+ * itself. It changes nothing about them: such a lease can be passed to another thread or
+ * kept for days, so fencing its thread would roll back unrelated transactions.
+ * <p>
+ * Each lease becomes a {@link WatchedLease}, which learns of the commits of the acquiring
+ * thread. A transaction without such a lease costs one read of a thread-local.
+ * Thread-safe.
+ */
+public final class LeaseWatcher implements TransactionExecutionListener {
+
+	/** A thread with more leases than this usually takes them in a loop, at one place. */
+	private static final int MAX_PER_THREAD = 16;
+
+	/**
+	 * The latest leases of each thread. A pooled thread may outlive the application, so
+	 * the value consists only of classes of the JDK, and refers to the leases weakly.
+	 */
+	@SuppressWarnings("ThreadLocalUsage") // Each application has its own leases
+	private final ThreadLocal<@Nullable List<WeakReference<WatchedLease>>> ofThread = new ThreadLocal<>();
+
+	private final OpenTransactions open;
+
+	private final @Nullable SessionCacheRefresher reads;
+
+	private final Supplier<Settings> settings;
+
+	private final UnprotectedLeaseWarnings warnings;
+
+	LeaseWatcher(OpenTransactions open, @Nullable SessionCacheRefresher reads, Supplier<Settings> settings) {
+		this.open = open;
+		this.reads = reads;
+		this.settings = SingletonSupplier.of(settings);
+		this.warnings = new UnprotectedLeaseWarnings(() -> this.settings.get().policy());
+	}
+
+	/** Begins to watch a lease that this thread has just acquired. */
+	Lease watch(Lease lease) {
+		if (LibraryRequest.isRunning() || lease.permits() > 1 || isProtected(lease.lock())) {
+			return lease;
+		}
+		WatchedLease watched = new WatchedLease(lease, this.open.writing(),
+				(this.reads != null) ? this.reads.earlierReads(lease) : EarlierReads.NONE, this.warnings);
+		List<WeakReference<WatchedLease>> own = this.ofThread.get();
+		if (own == null) {
+			own = new ArrayList<>(2);
+			this.ofThread.set(own);
+		}
+		own.removeIf(LeaseWatcher::isSettled);
+		if (own.size() == MAX_PER_THREAD) {
+			own.remove(0);
+		}
+		own.add(new WeakReference<>(watched));
+		return watched;
+	}
+
+	/** Returns whether a locked call of this thread has the same lock or role. */
+	private static boolean isProtected(LockName lock) {
+		return LeaseScope.depth() > 0 && LeaseScope.all().stream().anyMatch((each) -> each.lock().equals(lock));
+	}
+
+	private static boolean isSettled(WeakReference<WatchedLease> reference) {
+		WatchedLease lease = reference.get();
+		return lease == null || lease.isSettled();
+	}
+
+	/** Counts the token of a lock as read from each lease of this thread on that lock. */
+	void tokenRead(LockName lock) {
+		watched().stream().filter((lease) -> lease.lock().equals(lock)).forEach(Lease::fencingToken);
+	}
+
+	@Override
+	public void beforeCommit(TransactionExecution transaction) {
+		// A reactive transaction has another kind of status, and belongs to no thread
+		if (transaction.isReadOnly() || transaction.isNested() || !(transaction instanceof TransactionStatus)) {
+			return;
+		}
+		for (WatchedLease lease : watched()) {
+			if (lease.isHeld() && !isProtected(lease.lock())) {
+				Settings known = this.settings.get();
+				lease.committing(wouldEnter(lease, known.policy()) && known.isFenced().test(transaction),
+						known.ticker());
+			}
+		}
+	}
+
+	/** Follows the rules of {@link TransactionFence} for a running transaction. */
+	private static boolean wouldEnter(WatchedLease lease, WithinTransaction policy) {
+		return !lease.wasAcquiredInCurrentTransaction() || (policy != WithinTransaction.IMMEDIATE
+				&& !lease.lock().isRole() && !FenceTokenSelector.isReader(lease));
+	}
+
+	private List<WatchedLease> watched() {
+		List<WeakReference<WatchedLease>> own = this.ofThread.get();
+		if (own == null || own.isEmpty()) {
+			return List.of();
+		}
+		own.removeIf(LeaseWatcher::isSettled);
+		return own.stream().map(WeakReference::get).filter(Objects::nonNull).toList();
+	}
+
+	/**
+	 * What the watcher needs from beans that do not exist yet when it is created.
+	 *
+	 * @param isFenced tells whether a transaction would be fenced under the annotation
+	 */
+	public record Settings(WithinTransaction policy, Predicate<TransactionExecution> isFenced, Ticker ticker) {
+
+		/** Creates the settings for the fences that the application has. */
+		public Settings(WithinTransaction policy, @Nullable TransactionFence fence, @Nullable NonJdbcFence further,
+				Ticker ticker) {
+			this(policy, (transaction) -> (fence != null && fence.covers(transaction))
+					|| (further != null && further.covers(transaction)), ticker);
+		}
+
+	}
+
+}

@@ -1,0 +1,140 @@
+package io.quorumlock.spring.transaction;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+import io.quorumlock.FencingToken;
+import io.quorumlock.Lease;
+import io.quorumlock.spring.method.call.ForwardingLease;
+import io.quorumlock.spring.reads.EarlierReads;
+import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The lease that the application gets from {@code acquire}, {@code tryAcquire} or
+ * {@code enter}. It behaves like the lease behind it, and collects what its thread does
+ * without protection.
+ * <p>
+ * The verdict waits for the release. Only then is it known whether the thread has used
+ * the lease itself, or has passed it on and continued with unrelated work, and only then
+ * is the code that handles the lease certain to be on the stack. A lease that is kept for
+ * long does not wait, because its release may never come.
+ */
+final class WatchedLease extends ForwardingLease {
+
+	/** How long a thread may go on committing before it is warned without a release. */
+	static final Duration PATIENCE = Duration.ofSeconds(10);
+
+	private final Thread thread = Thread.currentThread();
+
+	private final UnprotectedLeaseWarnings warnings;
+
+	/**
+	 * The transactions that were running, and could write, when the lease was acquired.
+	 */
+	private final List<OpenTransaction> running;
+
+	private final EarlierReads earlierReads;
+
+	/** Whether the lease has been released, passed on, protected or reported. */
+	private volatile boolean settled;
+
+	// Only the acquiring thread uses the remaining fields
+
+	private boolean tokenRead;
+
+	private boolean committedUnfenced;
+
+	private boolean committedOutdated;
+
+	/** When the first commit at risk took place, or {@code null} if there was none. */
+	private @Nullable Long atRiskSince;
+
+	WatchedLease(Lease lease, List<OpenTransaction> running, EarlierReads earlierReads,
+			UnprotectedLeaseWarnings warnings) {
+		super(lease);
+		this.running = running;
+		this.earlierReads = earlierReads;
+		this.warnings = warnings;
+	}
+
+	@Override
+	protected Lease delegate() {
+		if (Thread.currentThread() != this.thread) {
+			this.settled = true;
+		}
+		return super.delegate();
+	}
+
+	/** Ends the watch, because the template protects the work under this lease. */
+	void protect() {
+		this.settled = true;
+	}
+
+	boolean isSettled() {
+		return this.settled;
+	}
+
+	/** Returns whether the innermost transaction is older than the lease. */
+	boolean wasAcquiredInCurrentTransaction() {
+		return this.running.stream().anyMatch(OpenTransaction::isInnermost);
+	}
+
+	@Override
+	public FencingToken fencingToken() {
+		FencingToken token = super.fencingToken();
+		this.tokenRead = true;
+		return token;
+	}
+
+	/**
+	 * Notes that the acquiring thread commits a writing transaction.
+	 * @param fenceable whether the annotation would have fenced it
+	 */
+	void committing(boolean fenceable, Ticker ticker) {
+		this.committedUnfenced |= fenceable;
+		this.committedOutdated = this.committedOutdated || this.earlierReads.areStillCached();
+		if (!lacksFence() && !this.committedOutdated) {
+			return;
+		}
+		if (this.atRiskSince == null) {
+			this.atRiskSince = ticker.nanos();
+		}
+		else if (ticker.nanos() - this.atRiskSince >= PATIENCE.toNanos()) {
+			this.settled = true;
+			this.warnings.committedForLong(lock(), lacksFence(), this.committedOutdated);
+		}
+	}
+
+	private boolean lacksFence() {
+		return this.committedUnfenced && !this.tokenRead;
+	}
+
+	@Override
+	public CompletionStage<Void> release() {
+		CompletionStage<Void> released = super.release();
+		report();
+		return released;
+	}
+
+	@Override
+	public void close() {
+		super.close();
+		report();
+	}
+
+	private void report() {
+		if (this.settled) {
+			return;
+		}
+		this.settled = true;
+		if (!this.running.isEmpty() && this.running.stream().anyMatch(OpenTransaction::mayWrite)) {
+			this.warnings.releasedBeforeCommit(lock());
+		}
+		if (lacksFence() || this.committedOutdated) {
+			this.warnings.committed(lock(), lacksFence(), this.committedOutdated);
+		}
+	}
+
+}
