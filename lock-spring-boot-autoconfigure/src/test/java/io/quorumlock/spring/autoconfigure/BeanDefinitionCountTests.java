@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class BeanDefinitionCountTests {
 
-	private static final int LIMIT = 60;
+	private static final int LIMIT = 61;
 
 	private final WebApplicationContextRunner service = new WebApplicationContextRunner()
 		.withClassLoader(new FilteredClassLoader("io.lettuce", "com.mongodb", "org.springframework.data",

@@ -66,7 +66,8 @@ class LocksDisabledTests {
 			.isNotNull();
 		String type = needy.getDeclaredConstructors()[0].getParameterTypes()[0].getSimpleName();
 		assertThat(output).contains("A bean asks for a " + type + ", but there is none, as 'lock.enabled' is 'false'")
-			.contains("Inject ObjectProvider<" + type + ">");
+			.contains((needy == NeedsLocks.class) ? "Inject LockTemplate or ObjectProvider<LockManager>"
+					: "Inject ObjectProvider<LeaderElection>");
 	}
 
 	@Test

@@ -2,6 +2,8 @@ package io.quorumlock.spring.reads;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import javax.sql.DataSource;
 
@@ -15,12 +17,17 @@ import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.reads.Shop.Database;
 import io.quorumlock.spring.reads.Shop.Product;
 import io.quorumlock.spring.reads.Shop.Service;
+import io.quorumlock.spring.reads.Shop.Supplier;
 import io.quorumlock.spring.transaction.TransactionalActionContext;
+import io.quorumlock.template.LockTemplate;
 import jakarta.persistence.EntityManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -33,7 +40,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The caller of {@link LockManager#execute} has read entities, or has a transaction. */
+/** Code that takes a lock itself has read entities, or has a transaction. */
 @Tag("gate")
 class LockInCodeTests {
 
@@ -62,17 +69,12 @@ class LockInCodeTests {
 	@Test
 	void actionSeesTheCurrentState() {
 		JdbcTemplate database = new JdbcTemplate(Database.SOURCE);
-		database.update("insert into product (id, sold, width) values (9, 0, 0)");
-		try (EntityManager entities = Database.FACTORY.createEntityManager()) {
-			TransactionSynchronizationManager.bindResource(Database.FACTORY, new EntityManagerHolder(entities));
-			Product product = entities.find(Product.class, 9);
+		inView((entities) -> {
+			Product product = entities.find(Product.class, 10);
 			database.update("update product set sold = 5");
 			execute(() -> this.transactions.executeWithoutResult((status) -> execute(() -> product.sold++)));
-		}
-		finally {
-			TransactionSynchronizationManager.unbindResource(Database.FACTORY);
-		}
-		assertThat(database.queryForObject("select sold from product where id = 9", Integer.class)).isEqualTo(6);
+		});
+		assertThat(database.queryForObject("select sold from product where id = 10", Integer.class)).isEqualTo(6);
 		assertThat(this.warnings.messages()).isEmpty();
 	}
 
@@ -99,6 +101,72 @@ class LockInCodeTests {
 		});
 		assertThat(leases).noneMatch(Lease::isHeld);
 		assertThat(this.warnings.messages()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void blockOfTheTemplateSeesTheCurrentState(boolean underLease) {
+		LockTemplate locks = this.application.getBean(LockTemplate.class);
+		inView((entities) -> {
+			Product product = entities.find(Product.class, 10);
+			CompletableFuture.runAsync(() -> new JdbcTemplate(Database.SOURCE).update("update product set sold = 5"))
+				.join();
+			Runnable sell = () -> this.transactions.executeWithoutResult((status) -> product.sold++);
+			if (underLease) {
+				underLease((lease) -> locks.runUnder(lease, sell));
+			}
+			else {
+				locks.run(LeaseRequest.of("product"), sell);
+			}
+			assertThat(product.sold).isEqualTo(6);
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "loaded, 1", "nothing, 0", "versioned, 0", "cleared, 0", "refreshed, 0" })
+	void codeThatFencesItselfIsStillWarnedOfOutdatedEntities(String earlier, int expected) {
+		try (Warnings unprotected = new Warnings("io.quorumlock.unprotected")) {
+			inView((entities) -> {
+				Object loaded = switch (earlier) {
+					case "nothing" -> null;
+					case "versioned" -> entities.find(Supplier.class, 10);
+					default -> entities.find(Product.class, 10);
+				};
+				underLease((lease) -> this.transactions.executeWithoutResult((status) -> {
+					if (earlier.equals("cleared")) {
+						entities.clear();
+					}
+					if (earlier.equals("refreshed")) {
+						entities.refresh(loaded);
+					}
+					entities.find(Product.class, 10).sold += (int) (lease.fencingToken().value() % 2);
+				}));
+			});
+			assertThat(unprotected.messages()).hasSize(expected)
+				.allMatch((line) -> line.contains("Entities that were loaded") && !line.contains("fencing"));
+		}
+	}
+
+	private void inView(Consumer<EntityManager> request) {
+		JdbcTemplate database = new JdbcTemplate(Database.SOURCE);
+		database.batchUpdate("merge into product (id, sold, width) key (id) values (10, 0, 0)",
+				"merge into supplier (id, version, debt) key (id) values (10, 0, 0)");
+		try (EntityManager entities = Database.FACTORY.createEntityManager()) {
+			TransactionSynchronizationManager.bindResource(Database.FACTORY, new EntityManagerHolder(entities));
+			request.accept(entities);
+		}
+		finally {
+			TransactionSynchronizationManager.unbindResource(Database.FACTORY);
+		}
+	}
+
+	private void underLease(Consumer<Lease> work) {
+		try (Lease lease = this.application.getBean(LockManager.class).acquire(LeaseRequest.of("product"))) {
+			work.accept(lease);
+		}
+		catch (InterruptedException ex) {
+			throw new IllegalStateException(ex);
+		}
 	}
 
 	private void execute(Runnable action) {

@@ -67,6 +67,10 @@ final class MongoFencedApplication implements AutoCloseable {
 		return this;
 	}
 
+	<T> T bean(Class<T> type) {
+		return this.context.getBean(type);
+	}
+
 	/** Sets the read concern of all further transactions. */
 	void use(ReadConcern readConcern) {
 		this.context.getBean(MongoTransactionManager.class)
