@@ -1,7 +1,7 @@
 package io.quorumlock.sample.orders;
 
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockManager;
+import io.quorumlock.template.LockTemplate;
 
 import org.springframework.stereotype.Service;
 
@@ -12,11 +12,11 @@ import org.springframework.stereotype.Service;
 @Service
 public class Deliveries {
 
-	private final LockManager locks;
+	private final LockTemplate locks;
 
 	private final Stock stock;
 
-	Deliveries(LockManager locks, Stock stock) {
+	Deliveries(LockTemplate locks, Stock stock) {
 		this.locks = locks;
 		this.stock = stock;
 	}
@@ -25,11 +25,9 @@ public class Deliveries {
 	 * Adds pieces of an article to the stock.
 	 * @param article the article, which is the key of the lock
 	 * @param pieces the number of pieces
-	 * @throws InterruptedException if the thread is interrupted while it waits for the
-	 * lock
 	 */
-	public void deliver(String article, long pieces) throws InterruptedException {
-		this.locks.execute(LeaseRequest.of("stock", article), (lease) -> this.stock.put(article, pieces));
+	public void deliver(String article, long pieces) {
+		this.locks.run(LeaseRequest.of("stock", article), () -> this.stock.put(article, pieces));
 	}
 
 }

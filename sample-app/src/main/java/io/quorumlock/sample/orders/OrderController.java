@@ -57,7 +57,7 @@ class OrderController {
 	}
 
 	@PostMapping(path = "/deliveries", consumes = MediaType.APPLICATION_JSON_VALUE)
-	void deliver(@RequestBody Item item) throws InterruptedException {
+	void deliver(@RequestBody Item item) {
 		this.deliveries.deliver(item.article(), 1);
 	}
 

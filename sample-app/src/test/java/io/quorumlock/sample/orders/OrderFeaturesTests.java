@@ -67,7 +67,7 @@ class OrderFeaturesTests {
 	}
 
 	@Test
-	void deliveryNeedsTheLockOfTheStock() throws Exception {
+	void deliveryNeedsTheLockOfTheStock() {
 		long pieces = this.stock.pieces("tea");
 		this.deliveries.deliver("tea", 7);
 		assertThat(this.stock.pieces("tea")).isEqualTo(pieces + 7);
