@@ -10,12 +10,17 @@ import org.jspecify.annotations.Nullable;
  * A lock that the caller holds. The library renews the lease in the background until you
  * release it. If the instance dies, the renewals stop, and the lock becomes free when the
  * lease time has passed.
+ * <p>
+ * In a Spring application, let {@code LockTemplate} or {@code @DistributedLock} acquire
+ * and release the lease, because they also protect the transactions under it:
  *
  * <pre class="code">
- * try (Lease lease = lockManager.acquire(LeaseRequest.of("invoices"))) {
- *     sendInvoices(lease.fencingToken());
- * }
+ * lockTemplate.run(LeaseRequest.of("accounts", id), () -&gt; accounts.book(id, amount));
  * </pre>
+ * <p>
+ * A lease from {@link LockManager#acquire} only keeps other callers out. To fence the
+ * transactions under such a lease, and to refresh the entities that were loaded before
+ * it, run the work with {@code LockTemplate.runUnder}.
  * <p>
  * A lease can be <em>lost</em> before you release it, for example if the store is
  * unavailable for too long. Another instance may then acquire the lock. In long-running

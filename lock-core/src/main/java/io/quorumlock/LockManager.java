@@ -8,11 +8,20 @@ import kotlin.internal.LowPriorityInOverloadResolution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires distributed locks from code, as an alternative to annotating a method. Only
- * one caller holds a lock at a time, across all instances of the application. The exact
- * conditions are in "Guarantees and limits" in the reference documentation.
+ * Acquires distributed locks. Only one caller holds a lock at a time, across all
+ * instances of the application. The exact conditions are in "Guarantees and limits" in
+ * the reference documentation.
  * <p>
- * The simplest way to use a lock is {@code execute}, which also releases it:
+ * In a Spring application, prefer {@code LockTemplate}, which protects a block of code as
+ * {@code @DistributedLock} protects a method. This interface is the level below. A lease
+ * from {@link #acquire} or {@link #tryAcquire} can be passed to another thread, so the
+ * library neither fences the transactions under it nor refreshes entities. It logs a
+ * warning if updates can be lost for that reason. Unlike the template, the lock manager
+ * ignores {@code lock.mode} and {@code lock.locks}, and its bean does not exist with
+ * {@code lock.enabled=false}.
+ * <p>
+ * Without the template, the simplest way to use a lock is {@code execute}, which also
+ * releases it:
  *
  * <pre class="code">
  * LeaseRequest request = LeaseRequest.of("orders", orderId);

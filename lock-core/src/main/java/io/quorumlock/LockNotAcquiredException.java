@@ -100,8 +100,8 @@ public final class LockNotAcquiredException extends LockException {
 			return "Try again later, or set a longer wait time";
 		}
 		if (held.stream().anyMatch((each) -> overlap(each, lock))) {
-			return "It has requested a lock that it already holds. Nest such calls with execute() or "
-					+ "@DistributedLock, which are reentrant";
+			return "It has requested a lock that it already holds. Nest such calls with LockTemplate, "
+					+ "execute() or @DistributedLock, which are reentrant";
 		}
 		return "If the holder needs such a lock, the two calls deadlock. Take locks in the same order everywhere";
 	}

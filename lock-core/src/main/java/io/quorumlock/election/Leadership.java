@@ -44,6 +44,9 @@ public interface Leadership {
 	 * A planned hand-over waits until all work leases are closed, so that the work of two
 	 * leaders does not overlap. A work lease is lost if this instance loses the role, or
 	 * if the work outlasts the drain timeout of a hand-over.
+	 * <p>
+	 * The work lease does not fence transactions by itself. In a Spring application, run
+	 * the work with {@code LockTemplate.runUnder}.
 	 * @return a work lease whose fencing token is the current term, or empty if this
 	 * instance is not the leader
 	 */

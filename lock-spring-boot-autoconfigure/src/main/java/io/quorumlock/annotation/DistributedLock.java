@@ -39,7 +39,7 @@ import org.springframework.core.annotation.AliasFor;
  * <strong>The annotation only works on calls from other beans</strong>, because it relies
  * on a Spring proxy, as {@code @Transactional} does. A call on {@code this} takes no
  * lock. If you annotate a private, final or static method, the application fails to
- * start.
+ * start. To lock a block of code instead, use {@code LockTemplate}.
  * <p>
  * The annotation works together with other annotations on the same method:
  * <ul>

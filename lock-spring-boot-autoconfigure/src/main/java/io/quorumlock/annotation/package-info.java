@@ -162,6 +162,7 @@
  * {@code ensureHeld()} never throws, and a lost lease does not roll back a transaction.
  * <li>A method that has got its lock sees its real lease. A method that runs without its
  * lock gets the fencing token 1, even if it is called inside another lock.
+ * <li>The blocks of {@code LockTemplate} are treated like annotated methods.
  * <li>{@code @LeaderOnly}, {@code LockManager}, the adapters for other libraries and the
  * checks at startup work as usual.
  * <li>The {@code lock} health indicator also works as usual. If a probe or an alert

@@ -182,6 +182,10 @@ public interface LockTemplate {
 	 * that transaction has committed. Otherwise, the commit fails, unless
 	 * {@code lock.transaction} is {@code immediate}.
 	 * <p>
+	 * The fenced transactions under the lease of a lock take turns. A thread must
+	 * therefore not wait for such a block on another thread while its own transaction
+	 * under that lease is open.
+	 * <p>
 	 * The observe mode does not apply to {@code LockManager} and to roles, so their
 	 * leases are enforced here too.
 	 * @param lease the lease, which the caller still has to release

@@ -6,12 +6,17 @@ import io.quorumlock.LockManager
 import io.quorumlock.annotation.DistributedLock
 import io.quorumlock.annotation.OnContention
 import io.quorumlock.kotlin.executeAndAwait
+import io.quorumlock.template.LockTemplate
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.withContext
 import org.springframework.stereotype.Service
 
 @Service
-open class PriceImports(private val lockManager: LockManager, private val prices: Prices) {
+open class PriceImports(
+	private val lockManager: LockManager,
+	private val locks: LockTemplate,
+	private val prices: Prices,
+) {
 
 	@DistributedLock(name = "imports", key = "#supplier", onContention = OnContention.SKIP)
 	open suspend fun importUnlessRunning(supplier: String): Int? {
@@ -26,7 +31,7 @@ open class PriceImports(private val lockManager: LockManager, private val prices
 		}
 
 	open fun clear(supplier: String): Int =
-		lockManager.execute(LeaseRequest.of("imports", supplier)) { lease ->
+		locks.execute(LeaseRequest.of("imports", supplier)) { lease ->
 			prices.save(emptyList(), lease.fencingToken())
 		}
 

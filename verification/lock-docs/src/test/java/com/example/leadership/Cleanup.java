@@ -1,6 +1,7 @@
 package com.example.leadership;
 
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.template.LockTemplate;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.event.EventListener;
@@ -11,8 +12,11 @@ class Cleanup {
 
 	private final LeaderElection election;
 
-	Cleanup(LeaderElection election) {
+	private final LockTemplate locks;
+
+	Cleanup(LeaderElection election, LockTemplate locks) {
 		this.election = election;
+		this.locks = locks;
 	}
 
 	// tag::campaign[]
@@ -24,13 +28,13 @@ class Cleanup {
 	public void cleanUpIfLeader() {
 		this.election.leadership("cleanup").enter().ifPresent((workLease) -> {
 			try (workLease) {
-				deleteExpiredRows(workLease.fencingToken().value());
+				this.locks.runUnder(workLease, this::deleteExpiredRows);
 			}
 		});
 	}
 	// end::campaign[]
 
-	private void deleteExpiredRows(long term) {
+	private void deleteExpiredRows() {
 	}
 
 }

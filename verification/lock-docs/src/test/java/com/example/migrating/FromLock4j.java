@@ -1,8 +1,11 @@
 package com.example.migrating;
 
+import com.baomidou.lock.LockInfo;
+import com.baomidou.lock.LockTemplate;
 import com.baomidou.lock.annotation.Lock4j;
 import com.example.shop.Order;
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
 
 class FromLock4j {
@@ -24,6 +27,33 @@ class FromLock4j {
 			this.payments.insert(order, Lease.current().fencingToken().value());
 		}
 		// end::annotated-after[]
+
+	}
+
+	static class InCode extends Shop {
+
+		LockTemplate lockTemplate;
+
+		void before(Order order) {
+			// tag::lock4j-code-before[]
+			LockInfo lock = this.lockTemplate.lock("orders:" + order.id());
+			if (lock == null) {
+				throw new IllegalStateException("The order is busy");
+			}
+			try {
+				this.payments.insert(order);
+			}
+			finally {
+				this.lockTemplate.releaseLock(lock);
+			}
+			// end::lock4j-code-before[]
+		}
+
+		void after(Order order) {
+			// tag::lock4j-code-after[]
+			this.locks.run(LeaseRequest.of("orders", order.id()), () -> this.payments.insert(order));
+			// end::lock4j-code-after[]
+		}
 
 	}
 

@@ -4,9 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import com.example.shop.Order;
-import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockManager;
 import org.redisson.api.RLock;
 import org.redisson.api.RedissonClient;
 
@@ -40,18 +38,12 @@ class FromRedisson {
 
 	static class After extends Shop {
 
-		private final LockManager lockManager;
-
-		After(LockManager lockManager) {
-			this.lockManager = lockManager;
-		}
-
-		void pay(Order order) throws InterruptedException {
+		// tag::redisson-after[]
+		boolean pay(Order order) {
 			LeaseRequest request = LeaseRequest.of("orders", order.id()).withWaitTime(Duration.ofSeconds(5));
-			try (Lease lease = this.lockManager.acquire(request)) {
-				this.payments.insert(order, lease.fencingToken().value());
-			}
+			return this.locks.tryRun(request, () -> this.payments.insert(order));
 		}
+		// end::redisson-after[]
 
 	}
 

@@ -1,7 +1,13 @@
 package com.example.migrating;
 
+import java.time.Duration;
+import java.time.Instant;
+
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
+import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.LockProvider;
+import net.javacrumbs.shedlock.core.LockingTaskExecutor;
 import net.javacrumbs.shedlock.provider.redis.spring.RedisLockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
@@ -43,6 +49,25 @@ class FromShedLock {
 		@DistributedLock("nightlyReport")
 		public void nightlyReport() {
 			writeReport();
+		}
+
+	}
+
+	static class InCode extends Shop {
+
+		LockingTaskExecutor executor;
+
+		void before(Runnable task) {
+			// tag::shedlock-code-before[]
+			this.executor.executeWithLock(task,
+					new LockConfiguration(Instant.now(), "report", Duration.ofMinutes(30), Duration.ofMinutes(1)));
+			// end::shedlock-code-before[]
+		}
+
+		void after(Runnable task) {
+			// tag::shedlock-code-after[]
+			this.locks.tryRun(LeaseRequest.of("report").withMinHold(Duration.ofMinutes(1)), task);
+			// end::shedlock-code-after[]
 		}
 
 	}

@@ -1,6 +1,5 @@
 package com.example.shop;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -11,15 +10,19 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.OnContention;
+import io.quorumlock.template.LockTemplate;
 
 import org.springframework.stereotype.Service;
 
 @Service
 class Imports {
 
+	private final LockTemplate locks;
+
 	private final LockManager lockManager;
 
-	Imports(LockManager lockManager) {
+	Imports(LockTemplate locks, LockManager lockManager) {
+		this.locks = locks;
 		this.lockManager = lockManager;
 	}
 
@@ -40,12 +43,13 @@ class Imports {
 	}
 	// end::long-work[]
 
-	// tag::lock-manager[]
-	int importNow(String supplier) throws InterruptedException {
-		LeaseRequest request = LeaseRequest.of("imports", supplier).withWaitTime(Duration.ofSeconds(2));
-		return this.lockManager.execute(request, (lease) -> read(supplier).size());
+	// tag::passed-lease[]
+	CompletionStage<Void> startImport(String supplier) throws InterruptedException {
+		Lease lease = this.lockManager.acquire(LeaseRequest.of("imports", supplier));
+		return CompletableFuture.runAsync(() -> this.locks.runUnder(lease, () -> read(supplier)))
+			.whenComplete((result, failure) -> lease.close());
 	}
-	// end::lock-manager[]
+	// end::passed-lease[]
 
 	// tag::lock-manager-async[]
 	CompletionStage<Integer> importLater(String supplier) {

@@ -13,6 +13,7 @@ import io.quorumlock.docs.Regions.Region;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,6 +68,19 @@ class BlockTests {
 		assertThat(REGIONS).filteredOn((region) -> !shown.contains(region.text()))
 			.extracting(Region::source, Region::name)
 			.isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "redisson", "shedlock-code", "lock4j-code" })
+	void templateIsNoLongerThanTheIdiomThatItReplaces(String idiom) {
+		String before = region(idiom + "-before");
+		String after = region(idiom + "-after");
+		assertThat(after.lines().count()).isLessThanOrEqualTo(before.lines().count());
+		assertThat(after.replaceAll("\\s", "")).hasSizeLessThanOrEqualTo(before.replaceAll("\\s", "").length());
+	}
+
+	private static String region(String name) {
+		return REGIONS.stream().filter((region) -> region.name().equals(name)).findFirst().orElseThrow().text();
 	}
 
 	@Test

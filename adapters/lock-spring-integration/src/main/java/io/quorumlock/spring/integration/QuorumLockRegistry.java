@@ -25,6 +25,10 @@ import org.springframework.util.Assert;
  * message is lost. You therefore do not have to choose between {@code SPIN_LOCK} and
  * {@code PUB_SUB_LOCK}, as you do with Spring Integration's own registry for Redis.
  * <p>
+ * The library neither fences the transactions under these locks nor refreshes entities,
+ * and logs a warning if your code can lose updates for that reason. Use
+ * {@code LockTemplate} for such code.
+ * <p>
  * If the lease of a lock was lost, unlocking it or locking it again throws a
  * {@link java.util.ConcurrentModificationException}. If a thread ends without unlocking,
  * the registry releases its lock within about ten seconds and logs a warning.

@@ -21,8 +21,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * Configuration properties for locks and leader election.
  *
  * @param enabled Whether to enable locks and leader election. If disabled, annotated
- * methods run without a lock on every instance, so disable it only where a single
- * instance runs, such as in local development.
+ * methods and the blocks of LockTemplate run without a lock on every instance, so disable
+ * it only where a single instance runs, such as in local development.
  * @param nodes Where the locks are kept. The value 'datasource' stands for the
  * application's relational database, and 'mongodb' for its MongoDB. A URI such as
  * 'redis://host:6379' or 'mongodb://host/database' names another server. URIs such as
@@ -111,7 +111,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * which calls would be blocked before you introduce locks into an application.
  * @param policy Limits on which locks the application may take, and for how long.
  * @param locks Settings for individual locks, by lock name. They override the attributes
- * of the annotation.
+ * of the annotation, and the requests that are passed to LockTemplate.
  * @param clockDrift Safety margin for clocks that run at different rates.
  * @param retry Pauses between the attempts to acquire a lock that is taken.
  * @param audit Where audit events are kept.
