@@ -248,6 +248,19 @@
 							</oldVersion>
 						</configuration>
 					</execution>
+					<execution>
+						<id>compare-with-1.0-rc1</id>
+						<goals>
+							<goal>cmp</goal>
+						</goals>
+						<configuration>
+							<oldVersion>
+								<file>
+									<path>${project.basedir}/src/offered/signatures-1.0-rc1.jar</path>
+								</file>
+							</oldVersion>
+						</configuration>
+					</execution>
 				</executions>
 			</plugin>
 		</plugins>
