@@ -77,15 +77,15 @@ class MixedVersionsTests {
 	}
 
 	static List<Arguments> pairs() {
-		return pairsOf("0.2", "0.3", "0.4", "0.5");
+		return pairsOf("0.2", "0.3", "0.4", "0.5", "1.0-rc1");
 	}
 
 	static List<Arguments> pairsWithItems() {
-		return pairsOf("0.3", "0.4", "0.5");
+		return pairsOf("0.3", "0.4", "0.5", "1.0-rc1");
 	}
 
 	static List<Arguments> pairsWithReaders() {
-		return pairsOf("0.5");
+		return pairsOf("0.5", "1.0-rc1");
 	}
 
 	private static List<Arguments> pairsOf(String... versions) {
@@ -97,7 +97,7 @@ class MixedVersionsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.1", "0.2", "0.3", "0.4", "0.5" })
+	@ValueSource(strings = { "0.1", "0.2", "0.3", "0.4", "0.5", "1.0-rc1" })
 	void releasedCanLoadNoClassOfThePresentLibrary(String release) throws Exception {
 		Stream<Path> sources = Stream.of(jvmOf(release).ask("code-sources").split(" "))
 			.map((url) -> Path.of(URI.create(url.replaceAll("^jar:|!?/" + CounterApplication.PACKAGE + "$", ""))));
@@ -191,7 +191,7 @@ class MixedVersionsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, MONGODB", "0.4, ETCD", "0.5, REDIS", "0.5, POSTGRESQL",
-			"0.5, MONGODB", "0.5, ETCD" })
+			"0.5, MONGODB", "0.5, ETCD", "1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc1, MONGODB", "1.0-rc1, ETCD" })
 	void releasedRepeatsOnlyTheStepThatFailedBeforeTheRollback(String release, Product product) throws Exception {
 		use(release, product, "steps");
 		useReleasedEarlier();
@@ -235,7 +235,7 @@ class MixedVersionsTests {
 	 * the quarantine in time.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL" })
+	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL", "1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL" })
 	void releasedAndPresentAnswerTheSameRollCall(String release, Product product) throws Exception {
 		VersionJvm former = jvmOf(release);
 		try (Store store = Store.startFlaggable(product)) {
@@ -262,7 +262,8 @@ class MixedVersionsTests {
 
 	/** The restart guard is an hour, so a quarantine would outlast the test. */
 	@ParameterizedTest
-	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.5, REDIS", "0.5, POSTGRESQL" })
+	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.5, REDIS", "0.5, POSTGRESQL", "1.0-rc1, REDIS",
+			"1.0-rc1, POSTGRESQL" })
 	void updateOfAFlaggedStoreCausesNoQuarantine(String release, Product product) throws Exception {
 		VersionJvm former = jvmOf(release);
 		try (Store store = Store.startFlaggable(product)) {
@@ -318,7 +319,8 @@ class MixedVersionsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0.2, POSTGRESQL", "0.3, POSTGRESQL", "0.2, REDIS", "0.3, REDIS", "0.4, REDIS", "0.5, REDIS" })
+	@CsvSource({ "0.2, POSTGRESQL", "0.3, POSTGRESQL", "0.2, REDIS", "0.3, REDIS", "0.4, REDIS", "0.5, REDIS",
+			"1.0-rc1, REDIS" })
 	void arrayIsOneKeyAndStillExcludesReleased(String release, Product product) throws Exception {
 		use(release, product, "arrays");
 		this.properties.add(Documents.ARGUMENT);
@@ -396,7 +398,8 @@ class MixedVersionsTests {
 	private void use(String release, Product product, String test) throws IOException, InterruptedException {
 		this.released = jvmOf(release);
 		this.name = release + " on " + product + ", " + test;
-		String namespace = test + release.replace('.', '_');
+		// It is also a table prefix, which may have neither dots nor hyphens
+		String namespace = test + release.replaceAll("[.-]", "_");
 		this.properties = stores.computeIfAbsent(product, (each) -> Store.start(each, 3))
 			.arguments("--lock.namespace=" + namespace, product.separate(namespace), "--lock.retry.max-interval=20ms",
 					"--lock.leader.retry-interval=100ms");
