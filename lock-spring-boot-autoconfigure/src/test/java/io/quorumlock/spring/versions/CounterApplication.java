@@ -123,6 +123,12 @@ class CounterApplication {
 					else if (words[0].equals("vault")) {
 						answer = context.getBean(Vault.class).answer(words[1]);
 					}
+					else if (words[0].equals("leave-bookmark")) {
+						Bookmarks.leave(context);
+					}
+					else if (words[0].equals("begin-sweep")) {
+						Bookmarks.beginSweep(words[1]);
+					}
 					else if (words[0].equals("code-sources")) {
 						answer = ClassLoader.getSystemClassLoader()
 							.resources(PACKAGE)

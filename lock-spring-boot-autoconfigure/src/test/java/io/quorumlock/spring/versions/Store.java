@@ -181,6 +181,11 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 			};
 		}
 
+		/** Returns whether the cleanup of unused names keeps a bookmark. */
+		boolean hasBookmark() {
+			return this != REDIS;
+		}
+
 		boolean hasRollCall() {
 			return this == REDIS || this == POSTGRESQL;
 		}

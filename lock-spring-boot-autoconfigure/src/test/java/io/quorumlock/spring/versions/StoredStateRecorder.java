@@ -9,6 +9,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -19,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RealTime
 class StoredStateRecorder {
 
-	private static final String RELEASE = "0.5";
+	private static final String RELEASE = "1.0-rc1";
 
 	@ParameterizedTest
 	@EnumSource
@@ -41,12 +44,31 @@ class StoredStateRecorder {
 			assertThat(release.ask("catalog permit")).isEqualTo("granted");
 			release.run("archive take SHARED letters");
 			release.run("archive take EXCLUSIVE index");
+			if (product.hasBookmark()) {
+				release.run("leave-bookmark");
+			}
 			release.run("keep");
 			release.kill();
+			if (product.dialect() != null) {
+				abandonASweep(store, folder);
+			}
 			Path file = Path.of("src/test/resources", StoredState.resource(RELEASE, product));
 			Files.createDirectories(file.getParent());
 			Files.writeString(file, StoredState.record(store, RELEASE, VersionJvm.jar(RELEASE)));
 		}
+	}
+
+	/** No application runs meanwhile, because it would complete the sweep. */
+	private static void abandonASweep(Store store, Path folder) throws Exception {
+		JdbcTemplate database = new JdbcTemplate(new DriverManagerDataSource(store.url()));
+		// After a complete sweep, the next one would not be due for an hour
+		database.update("delete from lock_fence where name = '#cleanup'");
+		OldFenceRows rows = new OldFenceRows(store);
+		rows.add();
+		try (VersionJvm release = VersionJvm.released(RELEASE, folder.resolve("number"), (line) -> false)) {
+			release.run("begin-sweep " + store.url());
+		}
+		rows.remove();
 	}
 
 }

@@ -2,6 +2,8 @@ package io.quorumlock.spring.versions;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -16,6 +18,8 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.NodeHealth;
+import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.store.FenceSweep;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
@@ -73,7 +77,8 @@ class StoredStateTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, H2", "0.5, REDIS", "0.5, POSTGRESQL", "0.5, H2" })
+	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, H2", "0.5, REDIS", "0.5, POSTGRESQL", "0.5, H2",
+			"1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc1, H2" })
 	void schedulesRoundsAndTheRollCallAreKnownToo(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);
@@ -91,6 +96,9 @@ class StoredStateTests {
 				if (!release.equals("0.4")) {
 					assertReaderAndWriterKeepTheirReaderSlots(context.getBean(Archive.class));
 				}
+				if (product.hasBookmark() && !List.of("0.4", "0.5").contains(release)) {
+					assertCleanupGoesOnFromTheBookmark(context);
+				}
 				if (product.hasRollCall()) {
 					if (release.equals("0.4")) {
 						assertReleaseKeepsTheRollCallOff(store, context);
@@ -105,14 +113,14 @@ class StoredStateTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.4, MARIADB", "0.4, MYSQL", "0.4, MONGODB", "0.4, ETCD", "0.5, MARIADB", "0.5, MYSQL",
-			"0.5, MONGODB", "0.5, ETCD" })
+			"0.5, MONGODB", "0.5, ETCD", "1.0-rc1, MARIADB", "1.0-rc1, MYSQL", "1.0-rc1, MONGODB", "1.0-rc1, ETCD" })
 	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
 	void schedulesAndRoundsOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
 		schedulesRoundsAndTheRollCallAreKnownToo(release, product);
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = "0.5")
+	@ValueSource(strings = { "0.5", "1.0-rc1" })
 	@Tag("gate")
 	void loggedCopyOfTheValuesIsEnough(String release) throws Exception {
 		try (Store store = Store.start(Product.POSTGRESQL, 1)) {
@@ -129,7 +137,7 @@ class StoredStateTests {
 
 	/** Without its lease of etcd, the lock would outlast the test. */
 	@ParameterizedTest
-	@ValueSource(strings = "0.5")
+	@ValueSource(strings = { "0.5", "1.0-rc1" })
 	@Installed("etcd")
 	void locksEndWithTheLeaseOfEtcd(String release) throws Exception {
 		try (Store store = Store.start(Product.ETCD, 1)) {
@@ -141,6 +149,34 @@ class StoredStateTests {
 				context.getBean(LockManager.class).acquire(LeaseRequest.of(CounterApplication.HELD)).close();
 			}
 		}
+	}
+
+	/** The release has ended in the middle of a sweep through the fence table. */
+	@ParameterizedTest
+	@CsvSource({ "1.0-rc1, POSTGRESQL", "1.0-rc1, H2" })
+	@Tag("gate")
+	void sweepGoesOnWhereTheReleaseHasStopped(String release, Product product) throws Exception {
+		try (Store store = Store.start(product, 1); Connection connection = DriverManager.getConnection(store.url())) {
+			load(store, release);
+			OldFenceRows rows = new OldFenceRows(store);
+			rows.add();
+			FenceSweep sweep = new FenceSweep(new Fence("lock_"), null);
+			FenceSweep.State state;
+			do {
+				state = sweep.step(connection).state();
+			}
+			while (state == FenceSweep.State.GOING_ON);
+			assertThat(state).isEqualTo(FenceSweep.State.COMPLETE);
+			assertThat(rows.hasFirst()).as("a row on the page that the release has passed").isTrue();
+			assertThat(rows.hasLast()).as("a row on a later page").isFalse();
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1.0-rc1, MARIADB", "1.0-rc1, MYSQL" })
+	@Installed({ "mariadbd", "mysqld" })
+	void sweepOnAnInstalledServerGoesOnWhereTheReleaseHasStopped(String release, Product product) throws Exception {
+		sweepGoesOnWhereTheReleaseHasStopped(release, product);
 	}
 
 	private static ConfigurableApplicationContext start(Store store) {
@@ -217,6 +253,12 @@ class StoredStateTests {
 		assertThat(archive.answer(List.of("try", "SHARED", "index"))).isEqualTo("refused");
 		assertThat(archive.answer(List.of("try", "EXCLUSIVE", "letters"))).isEqualTo("refused");
 		archive.answer(List.of("take", "SHARED", "letters"));
+	}
+
+	private static void assertCleanupGoesOnFromTheBookmark(ConfigurableApplicationContext context) {
+		assertThat(Bookmarks.claim(context, Bookmarks.CLAIM)).as("while the release has the claim").isEmpty();
+		// For an instance with far shorter claims, that of the release does not count
+		assertThat(Bookmarks.claim(context, Duration.ofSeconds(30))).contains(Bookmarks.NEXT);
 	}
 
 	/** The entry of the release counts, and its flag leaves the roll call on. */
