@@ -39,7 +39,7 @@ import org.springframework.transaction.annotation.Transactional;
  * The application of which a {@link Fleet} consists. It has two roles, a cron job, and a
  * thread that calls locked methods: for a key that all instances want, for a key of its
  * own, and for ever new keys. It prints an {@link Event} for all that it sees, and uses
- * only what version 0.5 offers too.
+ * only what the last release offers too.
  */
 @RealTime
 final class FleetShop {

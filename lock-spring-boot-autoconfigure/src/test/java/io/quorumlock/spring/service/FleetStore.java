@@ -56,8 +56,7 @@ interface FleetStore extends AutoCloseable {
 	/**
 	 * The open connections to the server.
 	 *
-	 * @param forLocks those of the library, which on PostgreSQL cannot be told from the
-	 * others in version 0.5
+	 * @param forLocks those of the library
 	 * @param all those of the library and of the application's pools
 	 */
 	record Connections(long forLocks, long all) {

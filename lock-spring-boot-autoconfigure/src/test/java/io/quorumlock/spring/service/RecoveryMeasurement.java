@@ -55,9 +55,9 @@ class RecoveryMeasurement {
 				"START 0, MEASURE, START 1, START 2, MEASURE, WAIT 4000, CRASH" + WHOLE_GUARD);
 	}
 
-	/** Version 0.5 answers the same roll call, and has the same flag. */
+	/** The versions from 0.5 on answer the same roll call, and have the same flag. */
 	@ParameterizedTest
-	@CsvSource({ "REDIS, 0.5", "POSTGRESQL, 0.5" })
+	@CsvSource({ "REDIS, 0.5", "REDIS, 1.0-rc1", "POSTGRESQL, 0.5", "POSTGRESQL, 1.0-rc1" })
 	void instanceWithTheSameRollCallRunsBeside(StoreKind store, String release) throws InterruptedException {
 		measure(store, "beside", String.join("+", release, Run.PRESENT, Run.PRESENT),
 				FixedPlans.THREE_INSTANCES + "CRASH" + QUICK);

@@ -159,7 +159,7 @@ final class Run {
 		}
 	}
 
-	/** Version 0.5 takes part in the present roll call, so it is no excuse for a wait. */
+	/** Versions from 0.5 on share the present roll call, so they excuse no wait. */
 	private boolean hasSeveralRollCalls() {
 		return this.versions.size() > 1 && Stream.of("0.3", "0.4").anyMatch(this.versions::contains);
 	}
