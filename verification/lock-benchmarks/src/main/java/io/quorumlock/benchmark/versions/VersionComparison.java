@@ -25,7 +25,7 @@ import io.quorumlock.testkit.RedisServer;
  */
 public final class VersionComparison {
 
-	private static final String RELEASED = "0.5";
+	private static final String RELEASED = "1.0-rc1";
 
 	private static final int WARM_UP_MILLIS = 6000;
 

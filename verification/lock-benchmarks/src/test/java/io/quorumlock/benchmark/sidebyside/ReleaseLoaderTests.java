@@ -1,8 +1,9 @@
 package io.quorumlock.benchmark.sidebyside;
 
-import java.io.IOException;
+import java.io.File;
 import java.util.List;
 
+import io.quorumlock.LockManager;
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.library.LockClient;
 import io.quorumlock.benchmark.versions.ReleasedVersion;
@@ -22,12 +23,17 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 class ReleaseLoaderTests {
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.3", "0.5" })
-	void clientAcquiresAndReleasesALockWithARelease(String version) throws IOException {
+	@ValueSource(strings = { "0.3", "0.5", "1.0-rc1" })
+	void clientAcquiresAndReleasesALockWithARelease(String version) throws Exception {
+		String jar = ReleasedVersion.jar(version);
 		try (RedisServer server = RedisServer.start();
-				ReleaseLoader loader = new ReleaseLoader(ReleasedVersion.jar(version));
+				ReleaseLoader loader = new ReleaseLoader(jar);
 				LockClient client = loader.connect(Library.QUORUM_LOCK, List.of(server.uri()))) {
 			assertThat(client.getClass().getClassLoader()).isSameAs(loader);
+			// A release may have the present version number, so only its origin tells
+			Class<?> released = loader.loadClass(LockManager.class.getName());
+			assertThat(released.getProtectionDomain().getCodeSource().getLocation().toURI())
+				.isEqualTo(new File(jar).toURI());
 			assertThatNoException().isThrownBy(() -> {
 				client.acquire("report").run();
 				client.acquire("report").run();
