@@ -31,6 +31,11 @@ public record Moment(long nanos, long wallMicros) {
 		return remainingNanos(ticker) > 0;
 	}
 
+	/** Does what {@link #isAhead} does, for clocks that have already been read. */
+	public boolean isAfter(Moment now) {
+		return this.nanos - now.nanos > 0 && this.wallMicros > now.wallMicros;
+	}
+
 	/**
 	 * Returns the time until the first of the two clocks reaches this moment. The result
 	 * is zero or negative if a clock has reached it.

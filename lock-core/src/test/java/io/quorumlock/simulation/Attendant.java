@@ -97,10 +97,7 @@ final class Attendant {
 		this.held = records;
 		this.process.schedule(this.random.nextLong((this.random.nextBoolean() ? 500 : 5000) * MILLI), () -> {
 			oracle.write(records.get(0), records.get(0).token());
-			if (!EngineAccess.hasEnded(lease)) {
-				records.forEach(HeldRecord::release);
-				lease.release();
-			}
+			oracle.release(lease, this.process, records);
 			work(oracle);
 		});
 	}

@@ -134,17 +134,15 @@ final class ReadWriteOracle {
 	void release(Hold hold) {
 		this.open.remove(hold);
 		Lease lease = hold.lease();
-		if (lease.isHeld()) {
-			this.world.note(() -> "gives back: %s of %s".formatted(lease, hold.question().process()));
-			hold.records().forEach(HeldRecord::release);
-			lease.release();
-		}
-		else if (EngineAccess.hasEnded(lease)) {
-			this.lost.add(hold);
-		}
-		else {
+		// Asking a lease that is over would end it, and leave nothing for the release to
+		// notice
+		if (hold.isHeld() && !lease.isHeld() && !EngineAccess.hasEnded(lease)) {
 			throw new Violation("W4", lease + " is not held, but was neither released nor lost");
 		}
+		if (!hold.isHeld()) {
+			this.lost.add(hold);
+		}
+		this.oracle.release(lease, hold.question().process(), hold.records());
 	}
 
 	void checkEnd() {

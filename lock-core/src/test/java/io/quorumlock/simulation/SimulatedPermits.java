@@ -20,6 +20,8 @@ final class SimulatedPermits {
 
 	private static final int PERMITS = 2;
 
+	private final Oracle oracle;
+
 	private final boolean covered;
 
 	private final LeaseRequest request;
@@ -30,8 +32,8 @@ final class SimulatedPermits {
 
 	private boolean stopping;
 
-	SimulatedPermits(Plan plan, Variant variant) {
-
+	SimulatedPermits(Plan plan, Variant variant, Oracle oracle) {
+		this.oracle = oracle;
 		this.covered = plan.isCovered();
 		this.request = LeaseRequest.of("partner").withPermits(variant.permits(PERMITS));
 	}
@@ -57,7 +59,7 @@ final class SimulatedPermits {
 					granted(acquired.lease(), process);
 					process.schedule(random.nextLong(1000 * MILLI), () -> {
 						this.holders.remove(acquired.lease());
-						acquired.lease().release();
+						this.oracle.release(acquired.lease(), process, List.of());
 					});
 				}
 			});

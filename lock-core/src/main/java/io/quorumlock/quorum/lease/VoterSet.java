@@ -106,6 +106,11 @@ public final class VoterSet {
 		return this.deadline;
 	}
 
+	/** Returns whether a release comes too late. Any thread may call this method. */
+	boolean hasExpired(Moment now) {
+		return this.group.isTooLate(now, this.deadline);
+	}
+
 	/**
 	 * Returns whether the deadline is that of a newcomer in the roll call. Any thread may
 	 * call this method.

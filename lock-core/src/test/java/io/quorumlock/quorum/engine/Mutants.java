@@ -36,10 +36,10 @@ final class Mutants {
 			new Mutant("renewal counted on one node")
 				.withParts((parts) -> parts.withLinks(LinkMutants.renewalCountsForAll())),
 			new Mutant("a gone session revived").withParts((parts) -> parts.withLinks(LinkMutants::revivingSessions))
-				.caughtBy(611),
+				.caughtBy(859),
 			new Mutant("a vote counted under a replaced session")
 				.withParts((parts) -> parts.withGroups(LeaseGroupMutants.KeepingVotesOfEndedSessions::new))
-				.caughtBy(25),
+				.caughtBy(108),
 			new Mutant("acquire without a living session").withRules(NodeMutants.GRANTING_WITHOUT_SESSION)
 				.withPlans((plan) -> plan.focused(2, 200, Fault.RESET, Fault.DELAY)),
 			new Mutant("no STALE check").withRules(NodeMutants.GRANTING_STALE_TOKENS),
@@ -71,10 +71,14 @@ final class Mutants {
 				.caughtBy(40),
 			new Mutant("wake-up without a question in case it is lost")
 				.withRetry(new RetrySettings(Duration.ofMinutes(1), 1, 0, Duration.ofMinutes(1)))
-				.withPlans((plan) -> plan.focused(3, 1, Fault.DEAFNESS)),
+				.withPlans((plan) -> plan.focused(3, 1, Fault.DEAFNESS))
+				.caughtBy(69),
 			new Mutant("grant on release to who is gone").withRules(NodeMutants.SERVING_LOST_CONNECTIONS)
 				.withPlans((plan) -> plan.focused(3, 20, Fault.KILL).fightOver(6)),
 			new Mutant("no self-fencing").withParts((parts) -> parts.withGroups(LeaseGroupMutants.NeverLosing::new)),
+			new Mutant("expired lease reported as released")
+				.withParts((parts) -> parts.withGroups(LeaseGroupMutants.ReleasingExpiredLeases::new))
+				.caughtBy(67),
 			new Mutant("lost lease not released")
 				.withParts((parts) -> parts.withGroups(LeaseGroupMutants.KeepingLostGrants::new)),
 			new Mutant("release only where known granted")
@@ -100,7 +104,7 @@ final class Mutants {
 			new Mutant("grant on release counted on one node")
 				.withParts((parts) -> parts.withLinks(LinkMutants.messageCountsForAll())),
 			new Mutant("checkpoint not confirmed").withParts((parts) -> parts.withLinks(LinkMutants::savingUnconfirmed))
-				.caughtBy(283),
+				.caughtBy(502),
 			new Mutant("work of a leader not waited for").withElections(ElectionMutants.NOT_WAITING_FOR_WORK),
 			new Mutant("gate open while work ends").withElections(ElectionMutants.CLOSING_TOO_LATE),
 			new Mutant("gate open before the listeners are ready").withElections(ElectionMutants.OPENING_TOO_EARLY),

@@ -23,6 +23,7 @@ class QuorumLeaseInterleavingTests {
 		Map<String, Consumer<Race>> races = new TreeMap<>();
 		races.put("threadsThatNoticeTheDeadlineReportOneLoss", this::threadsThatNoticeTheDeadlineReportOneLoss);
 		races.put("lossDuringAHandOffReachesTheNextCaller", this::lossDuringAHandOffReachesTheNextCaller);
+		races.put("releaseAndTimerAfterTheDeadlineReportOneLoss", this::releaseAndTimerAfterTheDeadlineReportOneLoss);
 		Race.explore(Cases.count(40, 500), races);
 	}
 
@@ -35,6 +36,20 @@ class QuorumLeaseInterleavingTests {
 		race.thread(holder::finishWork);
 		race.afterwards(() -> {
 			engine.assertEndedOnce(holder);
+			engine.assertNothingIsLeft();
+		});
+	}
+
+	private void releaseAndTimerAfterTheDeadlineReportOneLoss(Race race) {
+		SteppedEngine engine = new SteppedEngine();
+		CallerLease lease = engine.hold(SteppedEngine.ORDERS);
+		WatchedLease holder = new WatchedLease(lease);
+		engine.pause(lease.remaining());
+		race.thread(() -> engine.timers().asEngine(lease.lease()::expire));
+		race.thread(lease::releaseUnconfirmed);
+		race.afterwards(() -> {
+			engine.assertEndedOnce(holder);
+			assertThat(holder.wasLost()).isTrue();
 			engine.assertNothingIsLeft();
 		});
 	}
