@@ -55,6 +55,11 @@ final class SimulatedRole {
 
 	private final List<LeaderWork> work = new ArrayList<>();
 
+	/** The terms whose lease was lost or had expired when they ended. */
+	private final List<Long> lostTerms = new ArrayList<>();
+
+	private boolean inTerm;
+
 	private @Nullable Leadership leadership;
 
 	private LeadershipState state = LeadershipState.STANDBY;
@@ -207,6 +212,9 @@ final class SimulatedRole {
 	}
 
 	private void revoked(LeadershipRevoked event) {
+		if (this.lostTerms.remove(Long.valueOf(event.term())) && event.cause().isPlanned()) {
+			throw new Violation("I5", "The lease of a term was lost, but its end was told as planned: " + event);
+		}
 		boolean working = this.work.stream().anyMatch((each) -> each.term() == event.term());
 		if (event.released() && working && !this.settings.releaseOnDrainTimeout()) {
 			throw new Violation("I10", "Given back with work under way: " + event);
@@ -242,9 +250,17 @@ final class SimulatedRole {
 	private void follow(@Nullable Lease current) {
 		Lease former = this.lease;
 		if (former != null && !this.records.isEmpty() && EngineAccess.wasReleased(former)) {
+			if (this.records.stream().anyMatch(HeldRecord::hasPassed)) {
+				throw new Violation("I5", former + " was given back after its deadline");
+			}
 			this.records.forEach(HeldRecord::release);
 			this.records = List.of();
 		}
+		if (former != null && this.inTerm && current != former && !EngineAccess.wasReleased(former)
+				&& !EngineAccess.wouldBeHeld(former, this.process.clock())) {
+			this.lostTerms.add(former.fencingToken().value());
+		}
+		this.inTerm = current != null;
 		if (current != null && current != former) {
 			this.lease = current;
 			this.records = this.oracle.granted(current, this.process, this.highestWhenAsked);

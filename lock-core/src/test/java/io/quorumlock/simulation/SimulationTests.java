@@ -78,6 +78,11 @@ class SimulationTests {
 		assertThat(Simulation.run(new Production(), 1798175444687L, 1).failures()).isEmpty();
 	}
 
+	@Test
+	void leaseOfARoleThatExpiresDuringTheDrainBreaksNothing() {
+		assertThat(Simulation.run(new Production(), 990, 1).failures()).isEmpty();
+	}
+
 	@ParameterizedTest
 	@MethodSource("io.quorumlock.quorum.engine.Mutant#all")
 	@Tag("slow")

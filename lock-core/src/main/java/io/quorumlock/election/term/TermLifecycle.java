@@ -281,6 +281,11 @@ public final class TermLifecycle {
 		}
 		int abandoned = this.gate.inFlight();
 		this.gate.cancelWork();
+		if (!this.gate.lease().isHeld()) {
+			// After a pause of the process, this may come before the news of the loss
+			lost();
+			return;
+		}
 		if (abandoned > 0) {
 			this.log.abandoned(abandoned, plan.drainTimeout());
 		}

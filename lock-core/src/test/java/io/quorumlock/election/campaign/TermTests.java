@@ -26,6 +26,7 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.Roles;
+import io.quorumlock.testing.WatchedLease;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -195,6 +196,23 @@ class TermTests {
 		this.first.client.process().resume();
 		this.cluster.pass(Duration.ofMillis(100));
 		assertThat(this.first.last(LeadershipRevoked.class).cause()).isEqualTo(RevokeCause.EXPIRED);
+	}
+
+	@Test
+	void leaseThatExpiresWhileTheWorkDrainsEndsTheTermAsLost() {
+		this.first.campaign();
+		this.cluster.pass(Duration.ofSeconds(1));
+		WatchedLease work = new WatchedLease(this.first.leadership().enter().orElseThrow());
+		this.first.election.stop();
+		this.cluster.pass(Duration.ofMillis(100));
+		// The machine has slept, which no timer has noticed when the drain is cut short
+		this.first.client.process().clock().step(LEASE.toNanos() / 1000);
+		((QuorumLeaderElection) this.first.election).close();
+		this.cluster.pass(Duration.ofMillis(100));
+		assertThat(this.first.events).filteredOn(LeadershipRevoked.class::isInstance).hasSize(1);
+		assertThat(this.first.last(LeadershipRevoked.class).cause()).isEqualTo(RevokeCause.EXPIRED);
+		assertThat(work.wasLost()).isTrue();
+		work.assertOneEnd();
 	}
 
 	@Test
