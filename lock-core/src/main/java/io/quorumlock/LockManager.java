@@ -129,14 +129,28 @@ public interface LockManager {
 	CompletionStage<Lease> acquireAsync(LeaseRequest request);
 
 	/**
-	 * The asynchronous variant of {@link #execute}. The lock is held until the stage that
-	 * the action returns is complete.
+	 * Acquires a lock without blocking, calls an action, and holds the lock until the
+	 * stage that the action returns is complete.
+	 * <p>
+	 * Unlike {@link #execute}, this method does not bind the lease to a thread:
+	 * <ul>
+	 * <li><strong>It is not reentrant.</strong> If the caller already holds the lock,
+	 * this method waits for the lock like any other caller. So does a call that the
+	 * action makes for the same lock. If the holder waits for such a call, the call fails
+	 * with a {@link LockNotAcquiredException} when its wait time ends.
+	 * <li>{@link Lease#current()} does not return this lease. Use the lease that is
+	 * passed to the action.
+	 * <li><strong>The action's transactions are not fenced with this lease</strong>, so
+	 * they can commit after the lease was lost. To have them fenced, call {@code execute}
+	 * on a thread that may block.
+	 * </ul>
 	 * <p>
 	 * Cancelling the returned future stops the wait for the lock. If the action has
 	 * already started, cancelling neither stops the action nor releases its lock.
 	 * @param request the lock to acquire
-	 * @param action the action, which is called on the callback executor while the lock
-	 * is held
+	 * @param action the action, which is called while the lock is held. It usually runs
+	 * on the callback executor, but may run on the calling thread if the lock is granted
+	 * at once
 	 * @param <T> the type of the action's result
 	 * @return a stage that completes like the action's stage, or with one of the
 	 * exceptions of {@link #execute}

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -35,6 +36,7 @@ import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedNode;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.PatientSettings;
+import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testing.Tokens;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.time.Entropy;
@@ -231,6 +233,62 @@ class QuorumLockManagerTests {
 		body.complete("done");
 		assertThat(result.get()).isEqualTo("done");
 		assertThat(this.other.tryAcquire(ORDER)).isPresent();
+	}
+
+	@Test
+	void executeAsyncWithinExecuteIsNotReentrant() throws Exception {
+		CompletableFuture<Lease> later = this.manager.execute(ORDER, (outer) -> {
+			assertNotAcquired(leaseOfAsyncAction(ORDER.withWaitTime(Duration.ZERO)));
+			return leaseOfAsyncAction(ORDER.withWaitTime(Duration.ofHours(1)));
+		});
+		assertThat(later.get().lock()).isEqualTo(ORDER.lock());
+	}
+
+	@Test
+	void executeAsyncWithinExecuteAsyncIsNotReentrant() {
+		CompletableFuture<Lease> outer = this.manager
+			.executeAsync(ORDER, (lease) -> leaseOfAsyncAction(ORDER.withWaitTime(Duration.ZERO)))
+			.toCompletableFuture();
+		assertNotAcquired(outer);
+	}
+
+	@Test
+	void executeWithinExecuteAsyncIsNotReentrant() throws Exception {
+		this.manager.executeAsync(ORDER, (outer) -> {
+			assertThatExceptionOfType(LockNotAcquiredException.class)
+				.isThrownBy(() -> this.manager.execute(ORDER.withWaitTime(Duration.ZERO), (inner) -> inner));
+			return CompletableFuture.completedFuture(outer);
+		}).toCompletableFuture().get();
+	}
+
+	@Test
+	void leaseOfExecuteAsyncIsNotTheCurrentLease() throws Exception {
+		this.manager.executeAsync(ORDER, (lease) -> {
+			assertThat(lease.isHeld()).isTrue();
+			assertThat(Lease.current().isHeld()).isFalse();
+			return CompletableFuture.completedFuture(lease);
+		}).toCompletableFuture().get();
+	}
+
+	@Test
+	void actionOfExecuteAsyncMayRunOnTheCallingThreadIfTheLockIsGrantedAtOnce() {
+		SteppedEngine stepped = new SteppedEngine();
+		stepped.hold(ORDER.withRetain(Duration.ofSeconds(1))).close();
+		// A callback executor that is always faster than the caller
+		Executor prompt = (task) -> CompletableFuture.runAsync(task, this.callbacks).join();
+		QuorumLockManager quick = new QuorumLockManager(stepped.engine(), prompt, new RelayWaiter(stepped.timers()),
+				LockPolicy.NONE);
+		assertThat(quick.executeAsync(ORDER, (lease) -> CompletableFuture.completedFuture(Thread.currentThread())))
+			.isCompletedWithValue(Thread.currentThread());
+	}
+
+	private CompletableFuture<Lease> leaseOfAsyncAction(LeaseRequest request) {
+		return this.manager.executeAsync(request, CompletableFuture::completedFuture).toCompletableFuture();
+	}
+
+	private static void assertNotAcquired(CompletableFuture<Lease> call) {
+		assertThatExceptionOfType(ExecutionException.class).isThrownBy(call::get)
+			.withCauseInstanceOf(LockNotAcquiredException.class);
 	}
 
 	@Test
