@@ -55,7 +55,10 @@ import org.springframework.core.annotation.AliasFor;
  * The following rules say when a call begins and ends:
  * <ul>
  * <li>Right after this instance has joined the election, a call waits up to five seconds
- * for the outcome.
+ * for the outcome. A {@code Mono} or {@code Flux} waits without blocking. Any other
+ * method, even one that returns a {@code CompletableFuture}, blocks its caller. It
+ * therefore does not wait on a thread that must not block, such as an event loop of
+ * WebFlux. There, the instance counts as a follower until it has won the election.
  * <li>If the method returns a {@code CompletableFuture} or
  * {@link java.util.concurrent.CompletionStage}, the call lasts until the future
  * completes.

@@ -24,6 +24,7 @@ import io.quorumlock.election.term.StepDownPreparation;
 import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.time.NonBlockingMarker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,6 +156,16 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	 */
 	public @Nullable CompletableFuture<Void> firstAttempt(String role) {
 		return view(role).campaign.firstAttempt.outcome();
+	}
+
+	/**
+	 * Returns whether the calling thread may block until the {@link #firstAttempt} has
+	 * ended. An event loop must not, and the engine thread would hold up the attempt for
+	 * which it waits. Internal: may change in any version.
+	 * @return {@code false} if the calling thread must not block
+	 */
+	public boolean mayBlockCurrentThread() {
+		return !NonBlockingMarker.isOnCurrentThread() && !this.engine.timers().inThread();
 	}
 
 	/**

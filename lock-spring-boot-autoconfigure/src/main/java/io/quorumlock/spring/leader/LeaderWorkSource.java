@@ -54,7 +54,7 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 		if (workLease != null) {
 			return workLease;
 		}
-		CompletableFuture<Void> first = firstAttempt();
+		CompletableFuture<Void> first = mayBlock() ? firstAttempt() : null;
 		if (first != null) {
 			await(first);
 		}
@@ -80,6 +80,10 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 	 */
 	private @Nullable CompletableFuture<Void> firstAttempt() {
 		return (this.election instanceof QuorumLeaderElection own) ? own.firstAttempt(this.definition.role()) : null;
+	}
+
+	private boolean mayBlock() {
+		return this.election instanceof QuorumLeaderElection own && own.mayBlockCurrentThread();
 	}
 
 	private static void await(CompletableFuture<Void> first) {

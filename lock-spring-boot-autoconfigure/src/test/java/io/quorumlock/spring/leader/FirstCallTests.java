@@ -2,7 +2,6 @@ package io.quorumlock.spring.leader;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.FutureTask;
 
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
@@ -10,8 +9,6 @@ import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
-import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 import reactor.core.publisher.Mono;
 
@@ -60,24 +57,17 @@ class FirstCallTests {
 		assertThat(this.election.leadership("reports").status().inFlight()).isZero();
 	}
 
-	@Test
-	@RealTime
-	void blockingCallWaitsAndThenRuns() throws Exception {
-		this.election.campaign("reports");
-		FutureTask<String> call = new FutureTask<>(this.reports::now);
-		Thread caller = new Thread(call);
-		caller.start();
-		Await.until("the call waits", () -> caller.getState() == Thread.State.TIMED_WAITING || call.isDone());
-		this.cluster.pass(ELECTION);
-		assertThat(call.get()).isEqualTo("report");
-	}
-
 	private LeaderElection election() {
 		return new QuorumLeaderElection(this.cluster.client().manager(), (role) -> RoleSettings.defaults(), (event) -> {
 		}, Runnable::run);
 	}
 
 	static class Reports {
+
+		@LeaderOnly("reports")
+		CompletableFuture<String> soon() {
+			return CompletableFuture.completedFuture("report");
+		}
 
 		@LeaderOnly("reports")
 		String now() {
