@@ -46,7 +46,8 @@ public interface ListenerGate {
 	 * <li>No container has a work lease, and the message must be refused. If the role was
 	 * lost, this method first waits for the containers to stop, so that the message does
 	 * not come back at once and use up its delivery attempts. The wait is limited, so a
-	 * container may still be running when this method returns.
+	 * container may still be running when this method returns. An event loop does not
+	 * wait at all.
 	 * </ul>
 	 * @return a work lease that the caller must release, or {@code null} if the message
 	 * must be refused

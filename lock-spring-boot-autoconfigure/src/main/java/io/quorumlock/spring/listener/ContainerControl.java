@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import io.quorumlock.Lease;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.leader.StoppedContainer;
+import io.quorumlock.time.NonBlockingMarker;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,8 +48,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * The container's {@link ControlThread} makes all changes of state, so the fields that
  * are not volatile need no lock. The listener's threads call only {@link #enter()},
- * {@link #share()}, {@link #handOver()}, {@link #refusesMessage()} and
- * {@link #handsBack()}.
+ * {@link #share()}, {@link #handOver()}, {@link #refusesMessage()},
+ * {@link #callRefused()} and {@link #handsBack()}.
  */
 final class ContainerControl {
 
@@ -408,11 +409,33 @@ final class ContainerControl {
 	 * must keep the message from being acknowledged.
 	 */
 	boolean handsBack() {
+		if (!requestStopIfRoleIsGone()) {
+			return false;
+		}
+		awaitStop();
+		return true;
+	}
+
+	/**
+	 * Does what {@link #handsBack()} does after any listener of the role was refused.
+	 * That listener may run on an event loop, which must not wait for the container.
+	 */
+	void callRefused() {
+		if (requestStopIfRoleIsGone() && !NonBlockingMarker.isOnCurrentThread()) {
+			awaitStop();
+		}
+	}
+
+	private boolean requestStopIfRoleIsGone() {
 		if (!this.handingBack && !this.workLease.isLost()) {
 			return false;
 		}
 		this.handingBack = true;
 		this.wakeUp.run();
+		return true;
+	}
+
+	private void awaitStop() {
 		// Wait for the control thread to stop the container, because a JMS connection
 		// must not be stopped by the thread of its listener
 		long begunAt = this.ticker.nanos();
@@ -420,7 +443,6 @@ final class ContainerControl {
 				&& this.ticker.nanos() - begunAt < ContainerStop.LIMIT.toNanos()) {
 			LockSupport.parkNanos(POLL.toNanos());
 		}
-		return true;
 	}
 
 	private String role() {

@@ -220,7 +220,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 				return share;
 			}
 		}
-		controls.forEach(ContainerControl::handsBack);
+		controls.forEach(ContainerControl::callRefused);
 		return null;
 	}
 

@@ -3,6 +3,7 @@ package io.quorumlock.spring.listener;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.Lease;
 import io.quorumlock.spring.fake.FakeLeaderElection;
@@ -13,6 +14,8 @@ import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
@@ -88,6 +91,19 @@ class ContainerControlTests {
 		assertThat(this.control.handsBack()).isTrue();
 		this.control.follow();
 		assertThat(this.container.isRunning()).isFalse();
+	}
+
+	@Test
+	void refusedCallWaitsForTheStopUnlessItIsOnAnEventLoop() {
+		lead();
+		lose();
+		AtomicInteger polls = new AtomicInteger();
+		given(this.control.container().takesMessages()).will((call) -> polls.incrementAndGet() < 3);
+		Mono.fromRunnable(this.control::callRefused).subscribeOn(Schedulers.parallel()).block();
+		assertThat(polls).hasValue(0);
+		assertThat(this.wakeUps).isEqualTo(2);
+		this.control.callRefused();
+		assertThat(polls).hasValue(3);
 	}
 
 	@Test
