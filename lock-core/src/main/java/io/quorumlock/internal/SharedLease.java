@@ -21,8 +21,6 @@ public final class SharedLease {
 
 	private static final CompletionStage<Void> GONE = CompletableFuture.completedStage(null);
 
-	private static final Supplier<CompletionStage<Void>> NO_RELEASE = () -> GONE;
-
 	/**
 	 * Identifies where the lease was acquired. Only invocations with the same source
 	 * share it.
@@ -31,7 +29,8 @@ public final class SharedLease {
 
 	private final Lease lease;
 
-	private final Supplier<CompletionStage<Void>> release;
+	/** Releases the lease, or is {@code null} if the lease is borrowed. */
+	private final @Nullable Supplier<CompletionStage<Void>> release;
 
 	/** How many invocations use the lease. Once it is zero, it never rises again. */
 	private final AtomicInteger count = new AtomicInteger(1);
@@ -61,7 +60,7 @@ public final class SharedLease {
 	 * Wraps a lease for the invocation that acquired it, with a custom action that
 	 * releases it.
 	 */
-	public SharedLease(Object source, Lease lease, Supplier<CompletionStage<Void>> release) {
+	public SharedLease(Object source, Lease lease, @Nullable Supplier<CompletionStage<Void>> release) {
 		this.source = source;
 		this.lease = lease;
 		this.release = release;
@@ -70,12 +69,12 @@ public final class SharedLease {
 	/** Wraps a lease that its holder releases, and not the invocations. */
 	public static SharedLease borrowed(Object source, Lease lease) {
 		// A combined lease is its own source, so that nested calls join only its parts
-		return new SharedLease((lease instanceof CombinedLease) ? lease : source, lease, NO_RELEASE);
+		return new SharedLease((lease instanceof CombinedLease) ? lease : source, lease, null);
 	}
 
 	/** Returns whether the holder may release the lease while invocations use it. */
 	public boolean isBorrowed() {
-		return this.release == NO_RELEASE;
+		return this.release == null;
 	}
 
 	/** Returns the underlying lease. */
@@ -128,7 +127,7 @@ public final class SharedLease {
 	 * complete already, while the release is still on its way to the store
 	 */
 	public CompletionStage<Void> leave() {
-		return (this.count.decrementAndGet() == 0) ? this.release.get() : GONE;
+		return (this.count.decrementAndGet() == 0 && this.release != null) ? this.release.get() : GONE;
 	}
 
 	/**

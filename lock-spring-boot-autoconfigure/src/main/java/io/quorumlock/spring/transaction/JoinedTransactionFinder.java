@@ -86,8 +86,8 @@ final class JoinedTransactionFinder {
 					+ "tell which of them it writes to. The lock is released before the outer transaction commits, "
 					+ "so updates in that transaction can be lost. Take the lock before the inner transaction begins, "
 					+ "or name the transaction manager in @Transactional on a method with @DistributedLock. If the "
-					+ "locked code writes nothing in the outer transaction, you can also set 'logging.level.{}' to error",
-					name, lease.lock().name(), logger.getName());
+					+ "locked code writes nothing in the outer transaction, you can also set "
+					+ "'logging.level.{}' to error", name, lease.lock().name(), logger.getName());
 	}
 
 	/**

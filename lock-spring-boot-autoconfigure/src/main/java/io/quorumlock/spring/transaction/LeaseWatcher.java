@@ -89,7 +89,7 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 
 	/** Counts the token of a lock as read from each lease of this thread on that lock. */
 	void tokenRead(LockName lock) {
-		watched().stream().filter((lease) -> lease.lock().equals(lock)).forEach(Lease::fencingToken);
+		watched().stream().filter((lease) -> lease.target().lock().equals(lock)).forEach(Lease::fencingToken);
 	}
 
 	@Override
@@ -99,7 +99,7 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 			return;
 		}
 		for (WatchedLease lease : watched()) {
-			if (lease.isHeld() && !isProtected(lease.lock())) {
+			if (lease.target().isHeld() && !isProtected(lease.target().lock())) {
 				Settings known = this.settings.get();
 				lease.committing(wouldEnter(lease, known.policy()) && known.isFenced().test(transaction),
 						known.ticker());
@@ -110,7 +110,7 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 	/** Follows the rules of {@link TransactionFence} for a running transaction. */
 	private static boolean wouldEnter(WatchedLease lease, WithinTransaction policy) {
 		return !lease.wasAcquiredInCurrentTransaction() || (policy != WithinTransaction.IMMEDIATE
-				&& !lease.lock().isRole() && !FenceTokenSelector.isReader(lease));
+				&& !lease.target().lock().isRole() && !FenceTokenSelector.isReader(lease.target()));
 	}
 
 	private List<WatchedLease> watched() {

@@ -98,8 +98,8 @@ public final class TransactionalActionContext implements ActionContext {
 		this.warnOnce.about(caller)
 			.log("{} takes a lock in code within a transaction, and releases it before the commit, so updates "
 					+ "can be lost. Take the lock with LockTemplate, which keeps it until the commit, or begin the "
-					+ "transaction inside the locked action. {}. You can ignore this warning if the action writes nothing "
-					+ "in the caller's transaction", caller, UnprotectedLeaseWarnings.TEMPLATE_FOLLOWS_MODES);
+					+ "transaction inside the locked action. {}. You can ignore this warning if the action writes "
+					+ "nothing in the caller's transaction", caller, UnprotectedLeaseWarnings.TEMPLATE_FOLLOWS_MODES);
 	}
 
 	private static String caller() {

@@ -29,7 +29,8 @@ final class UnprotectedLeaseWarnings {
 
 	/** The classes that pass on a call of {@code unlock} or {@code executeLocked}. */
 	private static final Pattern REGISTRY = Pattern.compile("org\\.springframework\\.integration\\.support\\.locks\\..*"
-			+ "|io\\.quorumlock\\.spring\\.(transaction\\.(WatchedLease|UnprotectedLeaseWarnings)|integration\\.LeasedLock)");
+			+ "|io\\.quorumlock\\.spring\\.(transaction\\.(WatchedLease|UnprotectedLeaseWarnings)"
+			+ "|integration\\.LeasedLock)");
 
 	private static final String INTEGRATION = "org.springframework.integration.";
 

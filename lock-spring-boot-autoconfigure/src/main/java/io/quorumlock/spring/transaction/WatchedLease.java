@@ -19,12 +19,13 @@ import org.jspecify.annotations.Nullable;
  * The verdict waits for the release. Only then is it known whether the thread has used
  * the lease itself, or has passed it on and continued with unrelated work, and only then
  * is the code that handles the lease certain to be on the stack. A lease that is kept for
- * long does not wait, because its release may never come.
+ * long may never be released. Its verdict does not wait if the acquiring thread keeps
+ * checking the lease, which a thread that has passed it on does not do.
  */
 final class WatchedLease extends ForwardingLease {
 
 	/** How long a thread may go on committing before it is warned without a release. */
-	static final Duration PATIENCE = Duration.ofSeconds(10);
+	private static final Duration PATIENCE = Duration.ofSeconds(10);
 
 	private final Thread thread = Thread.currentThread();
 
@@ -43,6 +44,8 @@ final class WatchedLease extends ForwardingLease {
 	// Only the acquiring thread uses the remaining fields
 
 	private boolean tokenRead;
+
+	private boolean usedSinceCommit;
 
 	private boolean committedUnfenced;
 
@@ -64,6 +67,16 @@ final class WatchedLease extends ForwardingLease {
 		if (Thread.currentThread() != this.thread) {
 			this.settled = true;
 		}
+		else {
+			this.usedSinceCommit = true;
+		}
+		return target();
+	}
+
+	/**
+	 * Returns the lease behind this one, for questions that are not the application's.
+	 */
+	Lease target() {
 		return super.delegate();
 	}
 
@@ -93,6 +106,8 @@ final class WatchedLease extends ForwardingLease {
 	 * @param fenceable whether the annotation would have fenced it
 	 */
 	void committing(boolean fenceable, Ticker ticker) {
+		boolean isInUse = this.usedSinceCommit;
+		this.usedSinceCommit = false;
 		this.committedUnfenced |= fenceable;
 		this.committedOutdated = this.committedOutdated || this.earlierReads.areStillCached();
 		if (!lacksFence() && !this.committedOutdated) {
@@ -101,7 +116,7 @@ final class WatchedLease extends ForwardingLease {
 		if (this.atRiskSince == null) {
 			this.atRiskSince = ticker.nanos();
 		}
-		else if (ticker.nanos() - this.atRiskSince >= PATIENCE.toNanos()) {
+		else if (isInUse && ticker.nanos() - this.atRiskSince >= PATIENCE.toNanos()) {
 			this.settled = true;
 			this.warnings.committedForLong(lock(), lacksFence(), this.committedOutdated);
 		}

@@ -41,9 +41,6 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class LockTemplateTests {
 
-	private static final Runnable NOTHING = () -> {
-	};
-
 	private final List<LockObservationContext> observed = new ArrayList<>();
 
 	private final List<Lease> leases = new ArrayList<>();
@@ -137,7 +134,7 @@ class LockTemplateTests {
 		LeaseRequest inner = LeaseRequest.of("impatient", "inner");
 		try (Lease other = this.application.holdElsewhere(inner)) {
 			assertThatExceptionOfType(LockNotAcquiredException.class)
-				.isThrownBy(() -> this.locks.tryRun(this.request, () -> this.locks.run(inner, NOTHING)))
+				.isThrownBy(() -> this.locks.tryRun(this.request, () -> this.locks.run(inner, this::nothing)))
 				.matches((refusal) -> refusal.getLock().equals(other.lock()));
 		}
 	}
@@ -146,10 +143,10 @@ class LockTemplateTests {
 	void propertiesOverrideTheRequestAndThePolicyApplies() {
 		LeaseRequest patient = LeaseRequest.of("impatient").withWaitTime(Duration.ofHours(1));
 		try (Lease other = this.application.holdElsewhere(patient)) {
-			assertThat(this.locks.tryRun(patient, NOTHING)).isNotEqualTo(other.isHeld());
+			assertThat(this.locks.tryRun(patient, this::nothing)).isNotEqualTo(other.isHeld());
 		}
 		assertThatExceptionOfType(LockPolicyException.class)
-			.isThrownBy(() -> this.locks.tryRun(LeaseRequest.of("unknown"), NOTHING));
+			.isThrownBy(() -> this.locks.tryRun(LeaseRequest.of("unknown"), this::nothing));
 	}
 
 	@Test
@@ -167,7 +164,7 @@ class LockTemplateTests {
 		try (Lease other = this.application.holdElsewhere(this.request)) {
 			Thread.currentThread().interrupt();
 			assertThatExceptionOfType(LockInterruptedException.class)
-				.isThrownBy(() -> this.locks.run(this.request, NOTHING))
+				.isThrownBy(() -> this.locks.run(this.request, this::nothing))
 				.matches((ex) -> ex.getLock().equals(other.lock()));
 			assertThat(Thread.interrupted()).isTrue();
 		}
@@ -249,8 +246,8 @@ class LockTemplateTests {
 		this.locks.run(LeaseRequest.of("account", "first"), () -> {
 			noteLease();
 			this.locks.execute(both,
-					(combined) -> CompletableFuture
-						.runAsync(() -> this.application.inTransaction(() -> this.locks.runUnder(combined, NOTHING)))
+					(combined) -> CompletableFuture.runAsync(
+							() -> this.application.inTransaction(() -> this.locks.runUnder(combined, this::nothing)))
 						.join());
 		});
 		assertThat(this.application.jdbc()
@@ -283,7 +280,7 @@ class LockTemplateTests {
 	void missingArgumentIsRefusedBeforeTheLockIsTaken() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.locks.run(this.request, null))
 			.withMessage("'block' must not be null");
-		assertThatIllegalArgumentException().isThrownBy(() -> this.locks.runUnder(null, NOTHING))
+		assertThatIllegalArgumentException().isThrownBy(() -> this.locks.runUnder(null, this::nothing))
 			.withMessage("'lease' must not be null");
 		assertThat(this.observed).isEmpty();
 	}
@@ -310,6 +307,9 @@ class LockTemplateTests {
 
 	private void annotated(Runnable work) {
 		this.application.context.getBean(Annotated.class).run(this.request.lock().keys().get(0), work);
+	}
+
+	private void nothing() {
 	}
 
 	private void noteLease() {

@@ -16,7 +16,6 @@ import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
-import io.quorumlock.template.LockTemplate;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -142,6 +141,10 @@ class UnprotectedLeaseTests {
 			assertThat(this.warnings.messages()).isEmpty();
 			this.skipped.set(Duration.ofSeconds(10).toNanos());
 			this.application.add();
+			// So far, the thread might have passed the lease on
+			assertThat(this.warnings.messages()).isEmpty();
+			lease.ensureHeld();
+			this.application.add();
 			assertThat(this.warnings.messages()).singleElement().asString().contains("acquired earlier", UNFENCED);
 		}
 		finally {
@@ -168,7 +171,7 @@ class UnprotectedLeaseTests {
 		reading.setReadOnly(true);
 		switch (program) {
 			case "no transaction" -> locked((lease) -> this.application.jdbc().update("update counter set n = n"));
-			case "read-only" -> locked((lease) -> reading.executeWithoutResult((status) -> Thread.yield()));
+			case "read-only" -> locked((lease) -> reading.executeWithoutResult((status) -> status.flush()));
 			case "within read-only" -> reading.executeWithoutResult((status) -> acquire(this.application).close());
 			case "rolled back" -> locked((lease) -> this.application.transactions()
 				.executeWithoutResult((status) -> status.setRollbackOnly()));

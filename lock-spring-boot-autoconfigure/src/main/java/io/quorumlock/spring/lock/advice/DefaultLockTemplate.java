@@ -129,7 +129,7 @@ public final class DefaultLockTemplate implements LockTemplate {
 
 	/** Throws any exception as it is, because Kotlin code need not declare it. */
 	@SuppressWarnings("unchecked")
-	private static <X extends Throwable> X rethrow(Throwable failure) throws X {
+	private static <X extends Throwable> RuntimeException rethrow(Throwable failure) throws X {
 		throw (X) failure;
 	}
 
