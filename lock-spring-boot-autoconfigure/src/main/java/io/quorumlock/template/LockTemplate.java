@@ -178,9 +178,11 @@ public interface LockTemplate {
 	 * on any thread. The block gets the same fencing and refresh as any other block, and
 	 * {@link Lease#current()} returns the lease. The template does not release the lease.
 	 * <p>
-	 * If the caller has already begun a transaction that may write, keep the lease until
-	 * that transaction has committed. Otherwise, the commit fails, unless
-	 * {@code lock.transaction} is {@code immediate}.
+	 * If the caller has already begun a transaction that may write, the lease has to last
+	 * until that transaction is complete, unless {@code lock.transaction} is
+	 * {@code immediate}. If you release a lease from {@code acquire}, {@code tryAcquire}
+	 * or {@code enter} earlier, the release takes effect at the end of the transaction.
+	 * With any other lease, the commit fails instead.
 	 * <p>
 	 * The fenced transactions under the lease of a lock take turns. A thread must
 	 * therefore not wait for such a block on another thread while its own transaction

@@ -2,9 +2,11 @@ package io.quorumlock.spring.transaction;
 
 import java.util.List;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
@@ -49,7 +51,8 @@ final class JoinedTransactionFinder {
 	 * Returns the transaction that has to keep the lease besides the innermost one.
 	 * @param acquired whether the call has taken a lock that the caller did not hold
 	 */
-	@Nullable OpenTransaction find(LockedWork work, Lease lease, boolean acquired) {
+	@Nullable OpenTransaction find(LockedWork work, SharedLease shared, boolean acquired) {
+		Lease lease = shared.lease();
 		if (!this.open.hasSeveralManagers() || lease == LeaseScope.unlocked()) {
 			return null;
 		}
@@ -64,16 +67,22 @@ final class JoinedTransactionFinder {
 				.findFirst()
 				.orElse(null);
 		}
-		if (acquired && !lease.lock().isRole() && lease.permits() == 1 && hasOuterWriter(running)) {
+		if (acquired && !lease.lock().isRole() && lease.permits() == 1
+				&& outerWriters(running).anyMatch((outer) -> endsBefore(shared, outer))) {
 			warn(work, lease);
 		}
 		return null;
 	}
 
-	private static boolean hasOuterWriter(List<OpenTransaction> running) {
+	private static Stream<OpenTransaction> outerWriters(List<OpenTransaction> running) {
 		OpenTransaction last = running.get(running.size() - 1);
 		return running.stream()
-			.anyMatch((each) -> each.mayWrite() && !each.isInnermost() && (each != last || each.hasSynchronizations()));
+			.filter((each) -> each.mayWrite() && !each.isInnermost() && (each != last || each.hasSynchronizations()));
+	}
+
+	/** A lease that the caller has brought along may well enclose all transactions. */
+	private static boolean endsBefore(SharedLease shared, OpenTransaction outer) {
+		return !shared.isBorrowed() || (shared.lease() instanceof WatchedLease watched && watched.wasAcquiredIn(outer));
 	}
 
 	private void warn(LockedWork work, Lease lease) {

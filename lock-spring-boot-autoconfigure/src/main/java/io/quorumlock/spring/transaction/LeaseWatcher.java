@@ -59,8 +59,14 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 
 	/** Begins to watch a lease that this thread has just acquired. */
 	Lease watch(Lease lease) {
-		if (LibraryRequest.isRunning() || lease.permits() > 1 || isProtected(lease.lock())) {
+		if (LibraryRequest.isRunning()) {
 			return lease;
+		}
+		if (lease.permits() > 1 || isProtected(lease.lock())) {
+			// Such a lease gets no warning, but a transaction may still have to keep it
+			WatchedLease harmless = new WatchedLease(lease, List.of(), EarlierReads.NONE, this.warnings);
+			harmless.settle();
+			return harmless;
 		}
 		WatchedLease watched = new WatchedLease(lease, this.open.writing(),
 				(this.reads != null) ? this.reads.earlierReads(lease) : EarlierReads.NONE, this.warnings);

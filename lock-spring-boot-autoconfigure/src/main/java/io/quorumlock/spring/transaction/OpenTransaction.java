@@ -96,13 +96,19 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * @return {@code false} if the lease lasts that long anyway
 	 */
 	boolean keep(SharedLease lease) {
-		if ((this.origin != null && this.origin.enclosing().contains(lease)) || this.kept.contains(lease)
-				|| !lease.join()) {
+		// The holder of a borrowed lease may release it before a transaction that only
+		// reads
+		if ((lease.isBorrowed() && this.readOnly) || (this.origin != null && this.origin.enclosing().contains(lease))
+				|| this.kept.contains(lease) || !lease.join()) {
 			return false;
 		}
 		this.kept.add(lease);
 		whenComplete(lease::leave);
 		return true;
+	}
+
+	CompletableFuture<Void> completion() {
+		return this.completion;
 	}
 
 	void whenComplete(Runnable task) {

@@ -119,16 +119,19 @@ public final class SpringTransaction implements AmbientTransaction {
 			bind(kept);
 		}
 		kept.leases.add(lease);
+		if (lease.lease() instanceof WatchedLease watched) {
+			watched.keepUntil(kept.completion);
+		}
 		return kept.completion;
 	}
 
 	@Override
 	public @Nullable Scope beforeWork(LockedWork work, SharedLease shared, boolean acquired) {
 		if (shared.lease() instanceof WatchedLease watched) {
-			watched.protect();
+			watched.settle();
 		}
-		OpenTransaction outer = (this.policy != WithinTransaction.IMMEDIATE)
-				? this.joined.find(work, shared.lease(), acquired) : null;
+		OpenTransaction outer = (this.policy != WithinTransaction.IMMEDIATE) ? this.joined.find(work, shared, acquired)
+				: null;
 		if (outer != null) {
 			shared.parts().forEach((part) -> keepIn(outer, part));
 		}
@@ -137,12 +140,16 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	/** Lets a transaction keep a lease, although it is not the innermost transaction. */
 	private void keepIn(OpenTransaction outer, SharedLease lease) {
+		if (!outer.keep(lease) || !outer.mayWrite()) {
+			return;
+		}
+		if (lease.lease() instanceof WatchedLease watched) {
+			watched.keepUntil(outer.completion());
+		}
 		TransactionExecution execution = outer.execution();
-		if (outer.keep(lease) && outer.mayWrite() && execution != null) {
-			TransactionFence found = this.fence.get();
-			if (found != null) {
-				found.join(lease.lease(), execution);
-			}
+		TransactionFence found = this.fence.get();
+		if (found != null && execution != null) {
+			found.join(lease.lease(), execution);
 		}
 	}
 

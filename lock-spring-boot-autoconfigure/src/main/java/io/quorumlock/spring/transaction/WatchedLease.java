@@ -2,6 +2,7 @@ package io.quorumlock.spring.transaction;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.FencingToken;
@@ -21,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * is the code that handles the lease certain to be on the stack. A lease that is kept for
  * long may never be released. Its verdict does not wait if the acquiring thread keeps
  * checking the lease, which a thread that has passed it on does not do.
+ * <p>
+ * If the template has run a block under this lease within a transaction, the release
+ * waits for the end of that transaction, as it does for a lock that the template has
+ * taken.
  */
 final class WatchedLease extends ForwardingLease {
 
@@ -40,6 +45,9 @@ final class WatchedLease extends ForwardingLease {
 
 	/** Whether the lease has been released, passed on, protected or reported. */
 	private volatile boolean settled;
+
+	/** Completes with the transactions that keep the lease. Guarded by this object. */
+	private @Nullable CompletableFuture<Void> keptUntil;
 
 	// Only the acquiring thread uses the remaining fields
 
@@ -80,9 +88,25 @@ final class WatchedLease extends ForwardingLease {
 		return super.delegate();
 	}
 
-	/** Ends the watch, because the template protects the work under this lease. */
-	void protect() {
+	/** Ends the watch, because the work under this lease needs no warning. */
+	void settle() {
 		this.settled = true;
+	}
+
+	/** Postpones the release until a transaction is complete. */
+	synchronized void keepUntil(CompletableFuture<Void> completion) {
+		CompletableFuture<Void> earlier = this.keptUntil;
+		this.keptUntil = (earlier == null || earlier.isDone()) ? completion
+				: CompletableFuture.allOf(earlier, completion);
+	}
+
+	/** Returns whether the release has been left to the end of a transaction. */
+	private synchronized boolean releaseLater() {
+		if (this.keptUntil == null || this.keptUntil.isDone()) {
+			return false;
+		}
+		CompletableFuture<Void> unused = this.keptUntil.thenRun(target()::release);
+		return true;
 	}
 
 	boolean isSettled() {
@@ -92,6 +116,10 @@ final class WatchedLease extends ForwardingLease {
 	/** Returns whether the innermost transaction is older than the lease. */
 	boolean wasAcquiredInCurrentTransaction() {
 		return this.running.stream().anyMatch(OpenTransaction::isInnermost);
+	}
+
+	boolean wasAcquiredIn(OpenTransaction transaction) {
+		return this.running.contains(transaction);
 	}
 
 	@Override
@@ -128,6 +156,10 @@ final class WatchedLease extends ForwardingLease {
 
 	@Override
 	public CompletionStage<Void> release() {
+		if (releaseLater()) {
+			// A caller that waits for the stage would wait for its own transaction
+			return CompletableFuture.completedFuture(null);
+		}
 		CompletionStage<Void> released = super.release();
 		report();
 		return released;
@@ -135,8 +167,10 @@ final class WatchedLease extends ForwardingLease {
 
 	@Override
 	public void close() {
-		super.close();
-		report();
+		if (!releaseLater()) {
+			super.close();
+			report();
+		}
 	}
 
 	private void report() {

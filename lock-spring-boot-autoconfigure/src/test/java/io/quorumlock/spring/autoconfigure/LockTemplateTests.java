@@ -256,7 +256,7 @@ class LockTemplateTests {
 	}
 
 	@Test
-	void leaseThatIsReleasedBeforeTheCallersCommitRefusesThatCommit() {
+	void asynchronousLeaseThatIsReleasedBeforeTheCallersCommitRefusesThatCommit() {
 		assertThatExceptionOfType(LeaseLostException.class)
 			.isThrownBy(() -> this.application.inTransaction(() -> locked("runUnder", this.application::add)))
 			.withMessageContaining("begin the transaction inside the block");
@@ -265,6 +265,24 @@ class LockTemplateTests {
 		reading.setReadOnly(true);
 		reading.executeWithoutResult((status) -> locked("runUnder", this::noteLease));
 		assertThat(this.leases).hasSize(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void releaseWithinTheCallersTransactionTakesEffectAtItsEnd(int permits) {
+		this.application.inTransaction(() -> {
+			try (Lease lease = this.application.manager().acquire(this.request.withPermits(permits))) {
+				this.leases.add(lease);
+				this.locks.runUnder(lease, this.application::add);
+				lease.release().toCompletableFuture().join();
+			}
+			catch (InterruptedException ex) {
+				throw new IllegalStateException(ex);
+			}
+			assertThat(this.leases).allMatch(Lease::isHeld);
+		});
+		assertThat(this.leases).noneMatch(Lease::isHeld);
+		assertThat(added()).isOne();
 	}
 
 	@Test

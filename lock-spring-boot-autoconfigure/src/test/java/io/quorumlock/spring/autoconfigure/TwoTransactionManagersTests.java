@@ -200,6 +200,20 @@ class TwoTransactionManagersTests {
 		assertThat(this.warnings.messages()).singleElement().asString().contains("before the commit");
 	}
 
+	@Test
+	void blockUnderALeaseIsReportedOnlyIfTheLeaseIsYoungerThanTheOuterTransaction() {
+		try (Lease lease = acquire()) {
+			in("second", () -> in("first", () -> this.application.template().runUnder(lease, this::noteLease)));
+		}
+		assertThat(this.warnings.messages()).isEmpty();
+		in("second", () -> in("first", () -> {
+			try (Lease lease = acquire()) {
+				this.application.template().runUnder(lease, this::noteLease);
+			}
+		}));
+		assertThat(this.warnings.messages()).singleElement().asString().contains("several transaction managers");
+	}
+
 	private Lease acquire() {
 		try {
 			return this.application.manager().acquire(LeaseRequest.of("stock"));
