@@ -46,8 +46,8 @@ public final class LeaseLostException extends LockException {
 	 * {@code @Transactional}, used no other transaction or {@code DataSource}, and the
 	 * rollback succeeded. For a block of {@code LockTemplate} or an action of
 	 * {@link LockManager#execute}, it is enough that it began exactly one such
-	 * transaction. Other effects remain, such as an email, the work of another thread, or
-	 * a statement that a block has sent outside of its transaction.
+	 * transaction that may write. Other effects remain, such as an email, the work of
+	 * another thread, or a statement that a block has sent outside of its transaction.
 	 * @return {@code false} if some or all of the work may have been committed
 	 */
 	public boolean isRolledBack() {

@@ -182,7 +182,8 @@ public interface LockTemplate {
 	 * until that transaction is complete, unless {@code lock.transaction} is
 	 * {@code immediate}. If you release a lease from {@code acquire}, {@code tryAcquire}
 	 * or {@code enter} earlier, the release takes effect at the end of the transaction.
-	 * With any other lease, the commit fails instead.
+	 * With any other lease, the commit fails instead. Such a transaction is fenced only
+	 * from this call on, so it should read the protected data inside the block.
 	 * <p>
 	 * The fenced transactions under the lease of a lock take turns. A thread must
 	 * therefore not wait for such a block on another thread while its own transaction

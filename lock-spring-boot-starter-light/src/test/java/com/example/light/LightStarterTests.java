@@ -11,6 +11,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
+import io.quorumlock.template.LockTemplate;
 import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -26,6 +27,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -112,6 +114,14 @@ class LightStarterTests {
 	}
 
 	@Test
+	void templateNeedsAStoreUnlessItIsOneOfTheApplication() {
+		ApplicationContextRunner withTemplate = this.withoutStore.withBean(Deliveries.class);
+		withTemplate
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining("set 'lock.enabled=false'"));
+		withTemplate.withUserConfiguration(OwnTemplate.class).run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
 	void lockManagerOfTheApplicationNeedsNoStore() {
 		this.withoutStore.withBean(Orders.class)
 			.withBean(LockManager.class, () -> mock())
@@ -129,6 +139,19 @@ class LightStarterTests {
 	@EnableAutoConfiguration
 	@Import(Orders.class)
 	static class Application {
+
+	}
+
+	record Deliveries(LockTemplate locks) {
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class OwnTemplate {
+
+		@Bean
+		LockTemplate locks() {
+			return LockTemplate.withoutLocks();
+		}
 
 	}
 

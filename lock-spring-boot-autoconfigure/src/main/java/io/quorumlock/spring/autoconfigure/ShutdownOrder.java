@@ -35,8 +35,9 @@ final class ShutdownOrder {
 	void register(Collection<String> annotated) {
 		List<String> workers = new ArrayList<>(List.of("lockScheduledRuns"));
 		workers.addAll(annotated);
-		// The beans that use the template are destroyed before it
-		workers.addAll(names(LockTemplate.class));
+		// The beans that use the template are destroyed before it. A template of the
+		// application needs no lock manager
+		names(LockTemplate.class).stream().filter("quorumLockTemplate"::equals).forEach(workers::add);
 		workers.addAll(names(Executor.class));
 		// In Spring Framework 6, runs of reactive scheduled methods are cancelled only
 		// when this post-processor is destroyed.

@@ -14,7 +14,6 @@ import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
-import io.quorumlock.internal.SharedLease;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LockedWork;
@@ -84,9 +83,13 @@ public final class SessionCacheRefresher {
 		this.attributes = attributes;
 	}
 
-	/** Does the work of {@link AmbientTransaction#beforeWork}. */
-	public AmbientTransaction.@Nullable Scope beforeWork(LockedWork work, SharedLease shared, boolean acquired) {
-		return mayBeOutdated(acquired) ? begin(new Call(work::describe, shared.isBorrowed()), propagation(work)) : null;
+	/**
+	 * Does the work of {@link AmbientTransaction#beforeWork}.
+	 * @param mayFollowSnapshot whether the lease may be younger than a running
+	 * transaction
+	 */
+	public AmbientTransaction.@Nullable Scope beforeWork(LockedWork work, boolean acquired, boolean mayFollowSnapshot) {
+		return mayBeOutdated(acquired) ? begin(new Call(work::describe, mayFollowSnapshot), propagation(work)) : null;
 	}
 
 	/**
@@ -94,7 +97,7 @@ public final class SessionCacheRefresher {
 	 * @param caller names the method that has passed the action
 	 */
 	public AmbientTransaction.@Nullable Scope beforeAction(Supplier<String> caller, boolean acquired) {
-		return mayBeOutdated(acquired) ? begin(new Call(caller, false), TransactionDefinition.PROPAGATION_SUPPORTS)
+		return mayBeOutdated(acquired) ? begin(new Call(caller, true), TransactionDefinition.PROPAGATION_SUPPORTS)
 				: null;
 	}
 
@@ -143,16 +146,17 @@ public final class SessionCacheRefresher {
 
 	private void withinTransaction(Call call) {
 		PendingRefresh.settle();
-		String remedy = call.isLeaseBorrowed ? "Begin the transaction inside the block" : LOCK_FIRST;
-		resources().forEach((key, resource) -> {
-			if (this.snapshots.isMongoTransaction(resource)) {
-				call.outdated("its caller's MongoDB transaction reads from a snapshot", remedy);
-			}
-			else if (this.snapshots.isJdbcSnapshot(key, resource)) {
-				call.outdated("its caller's transaction reads from a snapshot (REPEATABLE READ or stricter)",
-						remedy + ", or give the transaction the isolation level READ COMMITTED");
-			}
-		});
+		if (call.mayFollowSnapshot) {
+			resources().forEach((key, resource) -> {
+				if (this.snapshots.isMongoTransaction(resource)) {
+					call.outdated("its caller's MongoDB transaction reads from a snapshot", LOCK_FIRST);
+				}
+				else if (this.snapshots.isJdbcSnapshot(key, resource)) {
+					call.outdated("its caller's transaction reads from a snapshot (REPEATABLE READ or stricter)",
+							LOCK_FIRST + ", or give the transaction the isolation level READ COMMITTED");
+				}
+			});
+		}
 		refresh(call);
 		call.checkAtCommit();
 	}
@@ -228,8 +232,8 @@ public final class SessionCacheRefresher {
 
 		private final Supplier<String> name;
 
-		/** Whether the caller may have held the lease before its transaction began. */
-		private final boolean isLeaseBorrowed;
+		/** Whether the lease may be younger than the caller's transaction. */
+		private final boolean mayFollowSnapshot;
 
 		/** The call without a transaction within which this one runs. */
 		private final @Nullable Call outer = SessionCacheRefresher.this.outsideTransaction.get();
@@ -259,9 +263,9 @@ public final class SessionCacheRefresher {
 		 */
 		private @Nullable Supplier<RuntimeException> refusal;
 
-		Call(Supplier<String> name, boolean isLeaseBorrowed) {
+		Call(Supplier<String> name, boolean mayFollowSnapshot) {
 			this.name = SingletonSupplier.of(name);
-			this.isLeaseBorrowed = isLeaseBorrowed;
+			this.mayFollowSnapshot = mayFollowSnapshot;
 		}
 
 		Stream<Call> withOuterCalls() {
@@ -292,7 +296,7 @@ public final class SessionCacheRefresher {
 		private void warnOfOutdatedData(String reason, String remedy) {
 			String message = this.name.get()
 					+ " may work on data that was read before its lock, and lose updates, because " + reason + ". "
-					+ remedy + ". You can ignore this warning if the method uses none of that data";
+					+ remedy + ". You can ignore this warning if the locked code uses none of that data";
 			SessionCacheRefresher.this.warnOnce.about(message).log(message);
 		}
 

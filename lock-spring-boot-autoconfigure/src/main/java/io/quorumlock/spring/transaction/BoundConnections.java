@@ -69,6 +69,31 @@ final class BoundConnections {
 	}
 
 	/**
+	 * Returns the transaction to which a connection belongs, if that is known and is not
+	 * the one that has Spring's synchronizations. That takes several transaction
+	 * managers.
+	 */
+	static @Nullable OpenTransaction outerOwnerOf(ConnectionHolder holder) {
+		for (OpenTransaction open : OpenTransactions.all()) {
+			TransactionExecution execution = open.execution();
+			if (execution != null && !open.isInnermost() && holderOf(execution) == holder) {
+				return open;
+			}
+		}
+		return null;
+	}
+
+	/**
+	 * Returns whether the transaction on a database is known to be committing, or to only
+	 * read.
+	 */
+	static boolean takesNoWrites(DataSource dataSource) {
+		OpenTransaction owner = outerOwnerOf(holder(dataSource));
+		return (owner != null && !owner.mayWrite())
+				|| CommitPhases.isCommitting((transaction) -> isOf(transaction, dataSource));
+	}
+
+	/**
 	 * Returns the holder of a transaction's connection, or {@code null} if it has none.
 	 */
 	static @Nullable ConnectionHolder holderOf(TransactionExecution transaction) {

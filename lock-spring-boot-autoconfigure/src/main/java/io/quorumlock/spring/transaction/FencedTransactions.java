@@ -48,13 +48,22 @@ final class FencedTransactions {
 			.getOrDefault(new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource), Map.of());
 	}
 
-	/** Records a fence check, until the present transaction ends. */
+	/** Records a fence check, until its transaction ends. */
 	void add(Lease lease, DataSource dataSource, ConnectionHolder transaction, List<FenceTable> tables) {
-		if (TransactionSynchronizationManager.isSynchronizationActive()) {
-			FencedTransaction check = new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource);
-			this.passed.get().computeIfAbsent(check, (key) -> new HashMap<>()).put(transaction, tables);
-			TransactionSynchronizationManager.registerSynchronization(new End(check, transaction));
+		OpenTransaction outer = BoundConnections.outerOwnerOf(transaction);
+		if (outer == null && !TransactionSynchronizationManager.isSynchronizationActive()) {
+			return;
 		}
+		FencedTransaction check = new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource);
+		this.passed.get().computeIfAbsent(check, (key) -> new HashMap<>()).put(transaction, tables);
+		End end = new End(check, transaction);
+		if (outer == null) {
+			TransactionSynchronizationManager.registerSynchronization(end);
+			return;
+		}
+		// Spring would report the end of the innermost transaction instead
+		outer.whenComplete(() -> remove(check, transaction));
+		OpenTransactions.all().forEach((open) -> open.addSavepointListener(end));
 	}
 
 	private void remove(FencedTransaction check, ConnectionHolder transaction) {

@@ -48,7 +48,8 @@ final class JoinedTransactionFinder {
 	}
 
 	/**
-	 * Returns the transaction that has to keep the lease besides the innermost one.
+	 * Returns the transaction that has to keep the lease besides the innermost one. A
+	 * transaction that only reads can lose no update, and need not keep it.
 	 * @param acquired whether the call has taken a lock that the caller did not hold
 	 */
 	@Nullable OpenTransaction find(LockedWork work, SharedLease shared, boolean acquired) {
@@ -56,14 +57,15 @@ final class JoinedTransactionFinder {
 		if (!this.open.hasSeveralManagers() || lease == LeaseScope.unlocked()) {
 			return null;
 		}
-		List<OpenTransaction> running = this.open.running();
+		List<OpenTransaction> running = OpenTransactions.running();
 		if (running.stream().allMatch(OpenTransaction::isInnermost)) {
 			return null;
 		}
 		Declared declared = (work instanceof MethodCall method) ? this.declarations.get().of(method) : null;
 		if (declared != null) {
 			return running.stream()
-				.filter((each) -> declared.joins() && each.manager() == declared.manager() && !each.isInnermost())
+				.filter((each) -> declared.joins() && each.mayWrite() && !each.isInnermost()
+						&& each.isOf(declared.manager(), declared.manager().resourceKey()))
 				.findFirst()
 				.orElse(null);
 		}
@@ -93,10 +95,11 @@ final class JoinedTransactionFinder {
 		this.warnOnce.about(name)
 			.log("{} takes lock '{}' within the transactions of several transaction managers, and the library cannot "
 					+ "tell which of them it writes to. The lock is released before the outer transaction commits, "
-					+ "so updates in that transaction can be lost. Take the lock before the inner transaction begins, "
-					+ "or name the transaction manager in @Transactional on a method with @DistributedLock. If the "
-					+ "locked code writes nothing in the outer transaction, you can also set "
-					+ "'logging.level.{}' to error", name, lease.lock().name(), logger.getName());
+					+ "so updates in that transaction can be lost. Take the lock before the inner transaction begins. "
+					+ "Or lock a method with @DistributedLock, and let its @Transactional name the manager of the "
+					+ "outermost transaction to which it writes. If the locked code writes nothing in the outer "
+					+ "transaction, you can also set 'logging.level.{}' to error", name, lease.lock().name(),
+					logger.getName());
 	}
 
 	/**
@@ -105,7 +108,7 @@ final class JoinedTransactionFinder {
 	 * @param manager the tracker of its transaction manager
 	 * @param joins whether the method takes part in a running transaction
 	 */
-	private record Declared(Object manager, boolean joins) {
+	private record Declared(OpenTransactions.Tracker manager, boolean joins) {
 	}
 
 	/**
@@ -127,7 +130,7 @@ final class JoinedTransactionFinder {
 			TransactionAttributeSource source = getTransactionAttributeSource();
 			TransactionAttribute attribute = (source != null)
 					? source.getTransactionAttribute(method.method(), method.targetClass()) : null;
-			Object tracker = (attribute != null) ? trackerOf(attribute, method.targetClass()) : null;
+			OpenTransactions.Tracker tracker = (attribute != null) ? trackerOf(attribute, method.targetClass()) : null;
 			if (attribute == null || tracker == null) {
 				return null;
 			}
@@ -138,7 +141,7 @@ final class JoinedTransactionFinder {
 							&& propagation != TransactionDefinition.PROPAGATION_NEVER);
 		}
 
-		private @Nullable Object trackerOf(TransactionAttribute attribute, Class<?> type) {
+		private OpenTransactions.@Nullable Tracker trackerOf(TransactionAttribute attribute, Class<?> type) {
 			try {
 				return TransactionListeners.trackerOf(determineTransactionManager(attribute, type));
 			}

@@ -1,6 +1,5 @@
 package io.quorumlock.spring.transaction;
 
-import java.util.Objects;
 import java.util.function.Supplier;
 
 import io.quorumlock.internal.LeaseScope;
@@ -9,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
-import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /**
  * Rolls a transaction back instead of committing it if a lease of the thread has been
@@ -17,9 +15,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * have ended the transaction.
  */
 public final class LeaseTransactionListener implements TransactionExecutionListener {
-
-	/** The outermost transaction of each thread that is committing. */
-	private static final ThreadLocal<@Nullable TransactionExecution> COMMITTING = new ThreadLocal<>();
 
 	private final Supplier<@Nullable TransactionFence> fence;
 
@@ -51,6 +46,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
 		if (beginFailure == null) {
 			RollbackSynchronization.begun(transaction);
+			CommitPhases.begun(transaction);
 		}
 		TransactionFence found = fence(transaction);
 		if (found != null && beginFailure == null && !transaction.isReadOnly()) {
@@ -68,9 +64,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	public void beforeCommit(TransactionExecution transaction) {
 		LeaseScope.ensureAllHeld();
 		CommitVetoes.check(transaction);
-		if (COMMITTING.get() == null) {
-			COMMITTING.set(transaction);
-		}
+		CommitPhases.committing(transaction);
 	}
 
 	@Override
@@ -93,27 +87,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 
 	private static void ended(TransactionExecution transaction) {
 		CommitVetoes.forget(transaction);
-		if (COMMITTING.get() == transaction) {
-			COMMITTING.remove();
-		}
-	}
-
-	/**
-	 * Returns whether a transaction of this thread is committing. Work that starts at
-	 * this point may not become a part of that transaction.
-	 */
-	static boolean isCommitting() {
-		return COMMITTING.get() != null;
-	}
-
-	/**
-	 * Does the same for the innermost transaction, which a callback of the committing one
-	 * may have begun. Two transactions of the same name are taken for one.
-	 */
-	static boolean isInnermostCommitting() {
-		TransactionExecution committing = COMMITTING.get();
-		return committing != null && committing.getTransactionName()
-			.equals(Objects.requireNonNullElse(TransactionSynchronizationManager.getCurrentTransactionName(), ""));
+		CommitPhases.ended(transaction);
 	}
 
 	/**

@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
-import org.springframework.transaction.TransactionStatus;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -42,16 +41,13 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 	@SuppressWarnings("ThreadLocalUsage") // Each application has its own leases
 	private final ThreadLocal<@Nullable List<WeakReference<WatchedLease>>> ofThread = new ThreadLocal<>();
 
-	private final OpenTransactions open;
-
 	private final @Nullable SessionCacheRefresher reads;
 
 	private final Supplier<Settings> settings;
 
 	private final UnprotectedLeaseWarnings warnings;
 
-	LeaseWatcher(OpenTransactions open, @Nullable SessionCacheRefresher reads, Supplier<Settings> settings) {
-		this.open = open;
+	LeaseWatcher(@Nullable SessionCacheRefresher reads, Supplier<Settings> settings) {
 		this.reads = reads;
 		this.settings = SingletonSupplier.of(settings);
 		this.warnings = new UnprotectedLeaseWarnings(() -> this.settings.get().policy());
@@ -68,7 +64,7 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 			harmless.settle();
 			return harmless;
 		}
-		WatchedLease watched = new WatchedLease(lease, this.open.writing(),
+		WatchedLease watched = new WatchedLease(lease, OpenTransactions.writing(),
 				(this.reads != null) ? this.reads.earlierReads(lease) : EarlierReads.NONE, this.warnings);
 		List<WeakReference<WatchedLease>> own = this.ofThread.get();
 		if (own == null) {
@@ -100,8 +96,7 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 
 	@Override
 	public void beforeCommit(TransactionExecution transaction) {
-		// A reactive transaction has another kind of status, and belongs to no thread
-		if (transaction.isReadOnly() || transaction.isNested() || !(transaction instanceof TransactionStatus)) {
+		if (transaction.isReadOnly() || !CommitPhases.isWhole(transaction)) {
 			return;
 		}
 		for (WatchedLease lease : watched()) {

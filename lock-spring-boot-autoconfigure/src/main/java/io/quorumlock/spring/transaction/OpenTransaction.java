@@ -35,6 +35,8 @@ final class OpenTransaction implements TransactionSynchronization {
 
 	private final CompletableFuture<Void> completion = new CompletableFuture<>();
 
+	private final List<TransactionSynchronization> savepointListeners = new ArrayList<>(0);
+
 	private boolean displaced;
 
 	private volatile boolean over;
@@ -83,6 +85,12 @@ final class OpenTransaction implements TransactionSynchronization {
 		return (this.origin != null) ? this.origin.manager() : null;
 	}
 
+	/** Two managers with the same resource take part in each other's transactions. */
+	boolean isOf(Object manager, @Nullable Object resourceKey) {
+		return this.origin != null && (this.origin.manager() == manager
+				|| (resourceKey != null && resourceKey == this.origin.resourceKey()));
+	}
+
 	@Nullable TransactionExecution execution() {
 		return (this.origin != null) ? this.origin.status() : null;
 	}
@@ -96,10 +104,8 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * @return {@code false} if the lease lasts that long anyway
 	 */
 	boolean keep(SharedLease lease) {
-		// The holder of a borrowed lease may release it before a transaction that only
-		// reads
-		if ((lease.isBorrowed() && this.readOnly) || (this.origin != null && this.origin.enclosing().contains(lease))
-				|| this.kept.contains(lease) || !lease.join()) {
+		if ((this.origin != null && this.origin.enclosing().contains(lease)) || this.kept.contains(lease)
+				|| !lease.join()) {
 			return false;
 		}
 		this.kept.add(lease);
@@ -113,6 +119,11 @@ final class OpenTransaction implements TransactionSynchronization {
 
 	void whenComplete(Runnable task) {
 		CompletableFuture<Void> unused = this.completion.thenRun(task);
+	}
+
+	/** Passes on the savepoints, even if this transaction is displaced at present. */
+	void addSavepointListener(TransactionSynchronization listener) {
+		this.savepointListeners.add(listener);
 	}
 
 	void complete() {
@@ -133,6 +144,16 @@ final class OpenTransaction implements TransactionSynchronization {
 	@Override
 	public void resume() {
 		this.displaced = false;
+	}
+
+	@Override
+	public void savepoint(Object savepoint) {
+		this.savepointListeners.forEach((listener) -> listener.savepoint(savepoint));
+	}
+
+	@Override
+	public void savepointRollback(Object savepoint) {
+		this.savepointListeners.forEach((listener) -> listener.savepointRollback(savepoint));
 	}
 
 	@Override

@@ -24,11 +24,10 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class OpenTransactions {
 
-	private final boolean severalManagers;
-
 	/** The transactions of each thread, the outermost first. */
-	@SuppressWarnings("ThreadLocalUsage") // Each application has its own transactions
-	private final ThreadLocal<@Nullable List<OpenTransaction>> ofThread = new ThreadLocal<>();
+	private static final ThreadLocal<@Nullable List<OpenTransaction>> OF_THREAD = new ThreadLocal<>();
+
+	private final boolean severalManagers;
 
 	OpenTransactions(boolean severalManagers) {
 		this.severalManagers = severalManagers;
@@ -42,10 +41,10 @@ final class OpenTransactions {
 	 * Returns the transactions to which code on this thread can write, and which take
 	 * part in Spring's synchronization. The result tells later whether they are over.
 	 */
-	List<OpenTransaction> writing() {
+	static List<OpenTransaction> writing() {
 		// Once its commit has begun, a transaction would not report that it is over
 		if (SpringTransaction.isActive() && all().stream().noneMatch(OpenTransaction::isInnermost)
-				&& !LeaseTransactionListener.isInnermostCommitting()) {
+				&& !CommitPhases.isCommitting()) {
 			add(new OpenTransaction(null, TransactionSynchronizationManager.isCurrentTransactionReadOnly()));
 		}
 		return all().isEmpty() ? List.of()
@@ -56,7 +55,7 @@ final class OpenTransactions {
 	 * Returns the transactions that are not suspended, the outermost first. Each manager
 	 * has at most one. With a single manager, the list may be incomplete.
 	 */
-	List<OpenTransaction> running() {
+	static List<OpenTransaction> running() {
 		List<OpenTransaction> running = new ArrayList<>();
 		for (OpenTransaction transaction : all()) {
 			running.removeIf((earlier) -> earlier.manager() == transaction.manager());
@@ -73,8 +72,9 @@ final class OpenTransactions {
 		return all.isEmpty() ? List.of() : all.stream().flatMap((each) -> each.kept().stream()).toList();
 	}
 
-	private List<OpenTransaction> all() {
-		List<OpenTransaction> all = this.ofThread.get();
+	/** Returns the known transactions of this thread, the outermost first. */
+	static List<OpenTransaction> all() {
+		List<OpenTransaction> all = OF_THREAD.get();
 		if (all == null) {
 			return List.of();
 		}
@@ -82,11 +82,11 @@ final class OpenTransactions {
 		return all;
 	}
 
-	private void add(OpenTransaction transaction) {
-		List<OpenTransaction> all = this.ofThread.get();
+	private static void add(OpenTransaction transaction) {
+		List<OpenTransaction> all = OF_THREAD.get();
 		if (all == null) {
 			all = new ArrayList<>(2);
-			this.ofThread.set(all);
+			OF_THREAD.set(all);
 		}
 		all.add(transaction);
 		if (transaction.hasSynchronizations()) {
@@ -103,7 +103,7 @@ final class OpenTransactions {
 	}
 
 	/** Records the transactions of one manager, which it also stands for. */
-	final class Tracker implements TransactionExecutionListener {
+	static final class Tracker implements TransactionExecutionListener {
 
 		private final @Nullable ResourceTransactionManager manager;
 
@@ -112,11 +112,16 @@ final class OpenTransactions {
 			this.manager = (manager instanceof ResourceTransactionManager withResource) ? withResource : null;
 		}
 
+		/** Returns the key under which the manager binds its resource, if known. */
+		@Nullable Object resourceKey() {
+			return (this.manager != null) ? this.manager.getResourceFactory() : null;
+		}
+
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
-			// A reactive transaction has another kind of status, and belongs to no thread
-			if (beginFailure == null && transaction instanceof DefaultTransactionStatus status && !status.isNested()) {
-				Object key = (this.manager != null) ? this.manager.getResourceFactory() : null;
+			if (beginFailure == null && CommitPhases.isWhole(transaction)
+					&& transaction instanceof DefaultTransactionStatus status) {
+				Object key = resourceKey();
 				Object resource = (key != null) ? TransactionSynchronizationManager.getResource(key) : null;
 				add(new OpenTransaction(
 						new OpenTransaction.Origin(this, status, key, resource, LeaseScope.shared(true)),
@@ -149,14 +154,10 @@ final class OpenTransactions {
 			}
 		}
 
-		private @Nullable OpenTransaction find(TransactionExecution transaction) {
-			if (transaction instanceof DefaultTransactionStatus status && status.hasTransaction()
-					&& !status.isNested()) {
+		private static @Nullable OpenTransaction find(TransactionExecution transaction) {
+			if (CommitPhases.isWhole(transaction)) {
 				for (OpenTransaction open : all()) {
-					// The rollback of a refused transaction may come with a copy of its
-					// status
-					if (open.execution() instanceof DefaultTransactionStatus own
-							&& own.getTransaction() == status.getTransaction()) {
+					if (CommitPhases.isSame(open.execution(), transaction)) {
 						return open;
 					}
 				}

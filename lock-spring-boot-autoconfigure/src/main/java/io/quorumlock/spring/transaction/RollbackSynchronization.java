@@ -79,6 +79,11 @@ final class RollbackSynchronization implements TransactionSynchronization {
 		if (synchronization == null || transaction.isNested()) {
 			return;
 		}
+		if (synchronization.method == null && transaction.isReadOnly()) {
+			// Such as that of a repository's query, which says nothing about the block's
+			// writes
+			return;
+		}
 		if (synchronization.name != null || !TransactionSynchronizationManager.isSynchronizationActive()) {
 			synchronization.mayHaveWrittenElsewhere = true;
 			return;

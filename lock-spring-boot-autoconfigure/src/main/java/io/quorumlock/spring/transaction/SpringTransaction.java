@@ -135,12 +135,21 @@ public final class SpringTransaction implements AmbientTransaction {
 		if (outer != null) {
 			shared.parts().forEach((part) -> keepIn(outer, part));
 		}
-		return (this.reads != null) ? this.reads.beforeWork(work, shared, acquired) : null;
+		return (this.reads != null) ? this.reads.beforeWork(work, acquired, isYoungerThanTransaction(shared)) : null;
+	}
+
+	/**
+	 * A lease that the caller has brought along is taken to be older, unless it is known
+	 * not to be.
+	 */
+	private static boolean isYoungerThanTransaction(SharedLease shared) {
+		return !shared.isBorrowed()
+				|| (shared.lease() instanceof WatchedLease watched && watched.wasAcquiredInCurrentTransaction());
 	}
 
 	/** Lets a transaction keep a lease, although it is not the innermost transaction. */
 	private void keepIn(OpenTransaction outer, SharedLease lease) {
-		if (!outer.keep(lease) || !outer.mayWrite()) {
+		if (!outer.keep(lease)) {
 			return;
 		}
 		if (lease.lease() instanceof WatchedLease watched) {

@@ -173,9 +173,8 @@ public final class TransactionFence {
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease) {
-		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly()
-				&& !LeaseTransactionListener.isCommitting()) {
-			join(lease, fenced());
+		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly() && !CommitPhases.isCommitting()) {
+			join(lease, fenced().filter((dataSource) -> !BoundConnections.takesNoWrites(dataSource)));
 		}
 	}
 

@@ -45,7 +45,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 		this.leases = new LeaseTransactionListener(fence);
 		this.reads = reads;
 		this.open = new OpenTransactions(severalManagers);
-		this.watcher = new LeaseWatcher(this.open, reads, settings);
+		this.watcher = new LeaseWatcher(reads, settings);
 		this.unbound = around(List.of(), null);
 	}
 
@@ -69,7 +69,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 	 * Returns the object that stands for a manager in {@link OpenTransactions}, or
 	 * {@code null} if its transactions are not recorded.
 	 */
-	static @Nullable Object trackerOf(@Nullable TransactionManager manager) {
+	static OpenTransactions.@Nullable Tracker trackerOf(@Nullable TransactionManager manager) {
 		if (!(manager instanceof ConfigurableTransactionManager configurable)) {
 			return null;
 		}
@@ -77,6 +77,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 			.stream()
 			.flatMap((each) -> (each instanceof TransactionListeners all) ? all.unbound.stream() : Stream.of(each))
 			.filter(OpenTransactions.Tracker.class::isInstance)
+			.map(OpenTransactions.Tracker.class::cast)
 			.findFirst()
 			.orElse(null);
 	}
@@ -102,7 +103,7 @@ public final class TransactionListeners implements TransactionExecutionListener 
 		List<TransactionExecutionListener> all = new ArrayList<>(others);
 		all.add(0, (owner != null) ? this.leases.boundTo(owner) : this.leases);
 		if (this.open.hasSeveralManagers()) {
-			all.add(1, this.open.new Tracker(owner));
+			all.add(1, new OpenTransactions.Tracker(owner));
 		}
 		all.add(this.missingFence);
 		all.add(this.watcher);

@@ -39,8 +39,6 @@ public final class TransactionalActionContext implements ActionContext {
 
 	private final @Nullable SessionCacheRefresher reads;
 
-	private final OpenTransactions open;
-
 	private final LeaseWatcher watcher;
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
@@ -50,7 +48,6 @@ public final class TransactionalActionContext implements ActionContext {
 		this.transaction = transaction;
 		this.policy = policy;
 		this.reads = listeners.reads();
-		this.open = listeners.open();
 		this.watcher = listeners.watcher();
 	}
 
@@ -91,7 +88,7 @@ public final class TransactionalActionContext implements ActionContext {
 	}
 
 	private boolean commitsLater() {
-		return this.policy != WithinTransaction.IMMEDIATE && !this.open.writing().isEmpty();
+		return this.policy != WithinTransaction.IMMEDIATE && !OpenTransactions.writing().isEmpty();
 	}
 
 	private void warn(String caller) {

@@ -44,7 +44,7 @@ final class UnprotectedLeaseWarnings {
 		this.policy = policy;
 	}
 
-	/** Reports a release that comes before the commit of an older transaction. */
+	/** Reports a release that comes before the commit of a transaction. */
 	void releasedBeforeCommit(LockName lock) {
 		if (!releases.isWarnEnabled() || this.policy.get() == WithinTransaction.IMMEDIATE || isOfIntegration(1)) {
 			return;
@@ -54,10 +54,9 @@ final class UnprotectedLeaseWarnings {
 				? "Begin the transaction inside LockTemplate.runUnder(lease, block), or use @LeaderOnly"
 				: "Take the lock with LockTemplate, which keeps it until the commit. " + TEMPLATE_FOLLOWS_MODES;
 		this.releaseOnce.about(place)
-			.log("The lease on {} is released {}, before the commit of a transaction that was already running when it "
-					+ "was acquired, so updates can be lost. {}. If nothing is written in that transaction under the "
-					+ "lease, you can set 'logging.level.{}' to error", describe(lock), place, remedy,
-					releases.getName());
+			.log("The lease on {} is released {}, before the commit of a transaction that is still open, so updates "
+					+ "can be lost. {}. If nothing is written in that transaction under the lease, you can set "
+					+ "'logging.level.{}' to error", describe(lock), place, remedy, releases.getName());
 	}
 
 	/** Reports the commits under a lease that is being released. */

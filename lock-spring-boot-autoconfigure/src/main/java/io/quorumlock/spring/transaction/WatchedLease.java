@@ -115,7 +115,7 @@ final class WatchedLease extends ForwardingLease {
 
 	/** Returns whether the innermost transaction is older than the lease. */
 	boolean wasAcquiredInCurrentTransaction() {
-		return this.running.stream().anyMatch(OpenTransaction::isInnermost);
+		return Thread.currentThread() == this.thread && this.running.stream().anyMatch(OpenTransaction::isInnermost);
 	}
 
 	boolean wasAcquiredIn(OpenTransaction transaction) {
@@ -178,7 +178,8 @@ final class WatchedLease extends ForwardingLease {
 			return;
 		}
 		this.settled = true;
-		if (!this.running.isEmpty() && this.running.stream().anyMatch(OpenTransaction::mayWrite)) {
+		if ((!this.running.isEmpty() && this.running.stream().anyMatch(OpenTransaction::mayWrite))
+				|| !OpenTransactions.writing().isEmpty()) {
 			this.warnings.releasedBeforeCommit(lock());
 		}
 		if (lacksFence() || this.committedOutdated) {

@@ -30,6 +30,9 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.transaction.TransactionDefinition;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -212,6 +215,56 @@ class LockTemplateTests {
 		assertThat(added()).isOne();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "run", "execute" })
+	void rollbackOfAQueryIsNoRollbackOfTheBlock(String way) {
+		TransactionTemplate reading = this.application.transactions();
+		reading.setReadOnly(true);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> locked(way, () -> {
+			this.application.jdbc().update("update counter set n = n + 1");
+			reading.executeWithoutResult((status) -> this.application.manager().engine().revoke(Lease.current()));
+		})).matches((lost) -> !lost.isRolledBack());
+		assertThat(added()).isOne();
+	}
+
+	@Test
+	void transactionInTheCallbackOfACommitIsFenced() {
+		this.locks.run(this.request, this.application::add);
+		this.application.overtake();
+		TransactionTemplate own = this.application.transactions();
+		own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		TransactionSynchronization listener = new TransactionSynchronization() {
+
+			@Override
+			public void afterCommit() {
+				own.executeWithoutResult((status) -> locked("run", LockTemplateTests.this.application::add));
+			}
+
+		};
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> this.application
+			.inTransaction(() -> TransactionSynchronizationManager.registerSynchronization(listener)));
+		assertThat(added()).isOne();
+	}
+
+	@Test
+	void snapshotIsReportedOnlyIfItMayBeOlderThanTheLease() {
+		TransactionTemplate snapshot = this.application.transactions();
+		snapshot.setIsolationLevel(TransactionDefinition.ISOLATION_REPEATABLE_READ);
+		try (Warnings reads = new Warnings("io.quorumlock.spring.reads")) {
+			try (Lease lease = this.application.acquire(this.request)) {
+				snapshot.executeWithoutResult((status) -> this.locks.runUnder(lease, this::nothing));
+			}
+			assertThat(reads.messages()).isEmpty();
+			snapshot.executeWithoutResult((status) -> this.locks.run(this.request, this::nothing));
+			snapshot.executeWithoutResult((status) -> {
+				try (Lease lease = this.application.acquire(this.request)) {
+					this.locks.runUnder(lease, this::nothing);
+				}
+			});
+			assertThat(reads.messages()).hasSize(2).allMatch((line) -> line.startsWith("The locked block at"));
+		}
+	}
+
 	@Test
 	void callersTransactionIsFenced() {
 		this.locks.run(this.request, this.application::add);
@@ -222,8 +275,8 @@ class LockTemplateTests {
 	}
 
 	@Test
-	void blockUnderALeaseRunsOnAnyThreadAndReleasesNothing() throws InterruptedException {
-		try (Lease lease = this.application.manager().acquire(this.request)) {
+	void blockUnderALeaseRunsOnAnyThreadAndReleasesNothing() {
+		try (Lease lease = this.application.acquire(this.request)) {
 			CompletableFuture.runAsync(() -> this.locks.runUnder(lease, () -> annotated(this::noteLease))).join();
 			assertThat(this.leases).containsExactly(lease).allMatch(Lease::isHeld);
 			assertThat(this.locks.<Lease, RuntimeException>executeUnder(lease, (same) -> same)).isSameAs(lease);
@@ -271,13 +324,10 @@ class LockTemplateTests {
 	@ValueSource(ints = { 1, 2 })
 	void releaseWithinTheCallersTransactionTakesEffectAtItsEnd(int permits) {
 		this.application.inTransaction(() -> {
-			try (Lease lease = this.application.manager().acquire(this.request.withPermits(permits))) {
+			try (Lease lease = this.application.acquire(this.request.withPermits(permits))) {
 				this.leases.add(lease);
 				this.locks.runUnder(lease, this.application::add);
 				lease.release().toCompletableFuture().join();
-			}
-			catch (InterruptedException ex) {
-				throw new IllegalStateException(ex);
 			}
 			assertThat(this.leases).allMatch(Lease::isHeld);
 		});
@@ -286,8 +336,8 @@ class LockTemplateTests {
 	}
 
 	@Test
-	void leaseThatOutlastsTheCallersTransactionLetsItCommit() throws InterruptedException {
-		try (Lease lease = this.application.manager().acquire(this.request)) {
+	void leaseThatOutlastsTheCallersTransactionLetsItCommit() {
+		try (Lease lease = this.application.acquire(this.request)) {
 			this.application.inTransaction(() -> this.locks.runUnder(lease, this.application::add));
 			assertThat(lease.isHeld()).isTrue();
 		}

@@ -65,6 +65,15 @@ final class LockingApplication implements AutoCloseable {
 		inTransaction(() -> jdbc().update("update counter set n = n + 1"));
 	}
 
+	Lease acquire(LeaseRequest request) {
+		try {
+			return manager().acquire(request);
+		}
+		catch (InterruptedException ex) {
+			throw new IllegalStateException(ex);
+		}
+	}
+
 	/** Takes a lock as another thread would. */
 	Lease holdElsewhere(LeaseRequest request) {
 		return manager().acquireAsync(request).toCompletableFuture().join();

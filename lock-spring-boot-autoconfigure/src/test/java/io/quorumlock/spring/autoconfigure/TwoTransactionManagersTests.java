@@ -63,6 +63,8 @@ class TwoTransactionManagersTests {
 					(definition) -> definition.setPrimary(true));
 			context.registerBean("second", PlatformTransactionManager.class,
 					() -> new JdbcTransactionManager(this.secondDatabase));
+			context.registerBean("alsoSecond", PlatformTransactionManager.class,
+					() -> new JdbcTransactionManager(this.secondDatabase));
 			context.registerBean("broker", PlatformTransactionManager.class, () -> broker);
 		});
 		this.stock = this.application.context.getBean(Stock.class);
@@ -140,8 +142,7 @@ class TwoTransactionManagersTests {
 		TransactionTemplate reading = transactions("second");
 		reading.setReadOnly(true);
 		in("first", () -> reading.executeWithoutResult((status) -> this.stock.inFirst(this::noteLease)));
-		assertThat(this.application.jdbc().queryForList("select token from lock_fence", Long.class))
-			.contains(this.leases.get(0).fencingToken().value());
+		assertThat(fencedTokens()).contains(this.leases.get(0).fencingToken().value());
 	}
 
 	@ParameterizedTest
@@ -214,13 +215,57 @@ class TwoTransactionManagersTests {
 		assertThat(this.warnings.messages()).singleElement().asString().contains("several transaction managers");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "second", "broker" })
+	void callDoesNotWaitForTheFenceOfItsOwnOuterTransaction(String inner) {
+		TransactionTemplate own = transactions("first");
+		own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		in("first", () -> {
+			in(inner, () -> this.stock.inFirst(() -> own.executeWithoutResult((status) -> noteLease())));
+			own.executeWithoutResult((status) -> this.stock.inFirst(this::noteLease));
+		});
+		assertThat(this.leases).hasSize(2).containsOnly(this.leases.get(0));
+	}
+
+	@Test
+	void outerTransactionIsFencedAgainAfterARollbackToASavepoint() {
+		TransactionTemplate nested = transactions("first");
+		nested.setPropagationBehavior(TransactionDefinition.PROPAGATION_NESTED);
+		in("first", () -> {
+			nested.executeWithoutResult((status) -> {
+				in("second", () -> this.stock.inFirst(this::noteLease));
+				status.setRollbackOnly();
+			});
+			this.stock.inFirst(this::noteLease);
+		});
+		assertThat(fencedTokens()).contains(this.leases.get(1).fencingToken().value());
+	}
+
+	@Test
+	void outerTransactionThatOnlyReadsIsNeitherFencedNorKeepsTheLock() {
+		TransactionTemplate reading = transactions("first");
+		reading.setReadOnly(true);
+		reading.executeWithoutResult((status) -> {
+			in("second", () -> this.stock.inFirst(this::noteLease));
+			assertThat(this.leases).noneMatch(Lease::isHeld);
+		});
+		assertThat(fencedTokens()).doesNotContain(this.leases.get(0).fencingToken().value());
+	}
+
+	@Test
+	void methodJoinsTheTransactionOfAnotherManagerOfItsDatabase() {
+		in("alsoSecond", () -> {
+			in("first", () -> this.stock.inSecond(this::noteLease));
+			assertThat(this.leases).allMatch(Lease::isHeld);
+		});
+	}
+
+	private List<Long> fencedTokens() {
+		return this.application.jdbc().queryForList("select token from lock_fence", Long.class);
+	}
+
 	private Lease acquire() {
-		try {
-			return this.application.manager().acquire(LeaseRequest.of("stock"));
-		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
-		}
+		return this.application.acquire(LeaseRequest.of("stock"));
 	}
 
 	private void in(String manager, Runnable work) {

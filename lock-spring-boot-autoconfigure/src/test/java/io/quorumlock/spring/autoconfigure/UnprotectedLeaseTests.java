@@ -46,7 +46,7 @@ class UnprotectedLeaseTests {
 
 	private static final String UNFENCED = "Without fencing";
 
-	private static final String TOO_EARLY = "before the commit of a transaction that was already running";
+	private static final String TOO_EARLY = "before the commit of a transaction that is still open";
 
 	private final AtomicLong skipped = new AtomicLong();
 
@@ -116,7 +116,7 @@ class UnprotectedLeaseTests {
 	void releaseBeforeTheCommitIsReportedEvenIfTheTokenIsRead() {
 		for (int call = 0; call < 2; call++) {
 			this.application.inTransaction(() -> {
-				Lease lease = acquire(this.application);
+				Lease lease = this.application.acquire(REQUEST);
 				assertThat(lease.fencingToken().value()).isPositive();
 				lease.release().toCompletableFuture().join();
 			});
@@ -128,15 +128,21 @@ class UnprotectedLeaseTests {
 	void releaseBeforeTheCommitIsReportedInTheCallbackOfAnotherCommit() {
 		TransactionTemplate own = this.application.transactions();
 		own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
-		own.setName("listener");
-		this.application.inTransaction(
-				() -> afterCommit(() -> own.executeWithoutResult((status) -> acquire(this.application).close())));
+		this.application.inTransaction(() -> afterCommit(
+				() -> own.executeWithoutResult((status) -> this.application.acquire(REQUEST).close())));
+		assertThat(this.warnings.messages()).singleElement().asString().contains(TOO_EARLY);
+	}
+
+	@Test
+	void releaseWithinALaterTransactionIsReported() {
+		Lease lease = this.application.acquire(REQUEST);
+		this.application.inTransaction(lease::close);
 		assertThat(this.warnings.messages()).singleElement().asString().contains(TOO_EARLY);
 	}
 
 	@Test
 	void leaseThatIsKeptForLongIsReportedBeforeItsRelease() {
-		try (Lease lease = acquire(this.application)) {
+		try (Lease lease = this.application.acquire(REQUEST)) {
 			this.application.add();
 			assertThat(this.warnings.messages()).isEmpty();
 			this.skipped.set(Duration.ofSeconds(10).toNanos());
@@ -156,7 +162,7 @@ class UnprotectedLeaseTests {
 	@Test
 	void transactionAfterTheReleaseIsLeftAlone() {
 		int before = this.application.database.count();
-		Lease lease = acquire(this.application);
+		Lease lease = this.application.acquire(REQUEST);
 		lease.close();
 		this.application.add();
 		assertThat(this.application.database.count()).isEqualTo(before + 1);
@@ -172,7 +178,8 @@ class UnprotectedLeaseTests {
 		switch (program) {
 			case "no transaction" -> locked((lease) -> this.application.jdbc().update("update counter set n = n"));
 			case "read-only" -> locked((lease) -> reading.executeWithoutResult((status) -> status.flush()));
-			case "within read-only" -> reading.executeWithoutResult((status) -> acquire(this.application).close());
+			case "within read-only" ->
+				reading.executeWithoutResult((status) -> this.application.acquire(REQUEST).close());
 			case "rolled back" -> locked((lease) -> this.application.transactions()
 				.executeWithoutResult((status) -> status.setRollbackOnly()));
 			case "permits" -> {
@@ -192,17 +199,17 @@ class UnprotectedLeaseTests {
 			}
 			case "template" -> locked((lease) -> this.application.template().runUnder(lease, this.application::add));
 			case "other thread" -> {
-				Lease lease = this.application.transactions().execute((status) -> acquire(this.application));
+				Lease lease = this.application.transactions().execute((status) -> this.application.acquire(REQUEST));
 				this.application.add();
 				CompletableFuture.runAsync(lease::close).join();
 			}
 			case "after commit" -> this.application.inTransaction(() -> {
-				Lease lease = acquire(this.application);
+				Lease lease = this.application.acquire(REQUEST);
 				assertThat(lease.fencingToken().value()).isPositive();
 				afterCommit(lease::close);
 			});
 			case "within callback" ->
-				this.application.inTransaction(() -> afterCommit(() -> acquire(this.application).close()));
+				this.application.inTransaction(() -> afterCommit(() -> this.application.acquire(REQUEST).close()));
 			default -> annotated().asLeader(() -> {
 				try (Lease lease = leadership().enter().orElseThrow()) {
 					this.application.add();
@@ -235,8 +242,8 @@ class UnprotectedLeaseTests {
 	@CsvSource({ "lock.transaction=immediate, " + UNFENCED, "lock.fence-transactions=false, " + TOO_EARLY })
 	void settingEndsOneWarning(String setting, String remaining) {
 		try (LockingApplication other = new LockingApplication(setting)) {
-			other.inTransaction(() -> acquire(other).close());
-			try (Lease lease = acquire(other)) {
+			other.inTransaction(() -> other.acquire(REQUEST).close());
+			try (Lease lease = other.acquire(REQUEST)) {
 				other.add();
 			}
 		}
@@ -244,17 +251,8 @@ class UnprotectedLeaseTests {
 	}
 
 	private void locked(Consumer<Lease> work) {
-		try (Lease lease = acquire(this.application)) {
+		try (Lease lease = this.application.acquire(REQUEST)) {
 			work.accept(lease);
-		}
-	}
-
-	private static Lease acquire(LockingApplication application) {
-		try {
-			return application.manager().acquire(REQUEST);
-		}
-		catch (InterruptedException ex) {
-			throw new IllegalStateException(ex);
 		}
 	}
 
