@@ -76,11 +76,13 @@ class OrderServiceTests {
 	}
 
 	@Test
-	void importsAreLockedWithoutTheAnnotation() throws InterruptedException {
-		assertThat(this.imports.importNow("acme")).isOne();
+	void importsAreLockedWithoutTheAnnotation(@Autowired Suppliers suppliers) throws InterruptedException {
+		assertThat(suppliers.importNow("acme")).isOne();
+		this.imports.startImport("acme").toCompletableFuture().join();
 		assertThat(this.imports.importLater("acme").toCompletableFuture().join()).isOne();
 		this.locks.holdElsewhere("imports/acme");
-		assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> this.imports.importNow("acme"));
+		assertThatExceptionOfType(LockNotAcquiredException.class).isThrownBy(() -> suppliers.importNow("acme"));
+		assertThat(suppliers.importUnlessRunning("acme")).isFalse();
 	}
 
 	@Test
