@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.SharedLease;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LockedWork;
@@ -46,8 +47,9 @@ import org.springframework.util.function.SingletonSupplier;
  * </ul>
  * <p>
  * Roles and locks with several permits are left alone, because their calls run side by
- * side anyway. A reader of a read-write lock is refreshed, because it must see what the
- * last writer has written. Thread-safe.
+ * side anyway. Only a block that the template runs under a work lease is refreshed,
+ * because it has asked for that protection. A reader of a read-write lock is refreshed,
+ * because it must see what the last writer has written. Thread-safe.
  */
 public final class SessionCacheRefresher {
 
@@ -88,8 +90,10 @@ public final class SessionCacheRefresher {
 	 * @param mayFollowSnapshot whether the lease may be younger than a running
 	 * transaction
 	 */
-	public AmbientTransaction.@Nullable Scope beforeWork(LockedWork work, boolean acquired, boolean mayFollowSnapshot) {
-		return mayBeOutdated(acquired) ? begin(new Call(work::describe, mayFollowSnapshot), propagation(work)) : null;
+	public AmbientTransaction.@Nullable Scope beforeWork(LockedWork work, SharedLease shared, boolean acquired,
+			boolean mayFollowSnapshot) {
+		return mayBeOutdated(acquired, shared.isBorrowed())
+				? begin(new Call(work::describe, mayFollowSnapshot), propagation(work)) : null;
 	}
 
 	/**
@@ -97,18 +101,18 @@ public final class SessionCacheRefresher {
 	 * @param caller names the method that has passed the action
 	 */
 	public AmbientTransaction.@Nullable Scope beforeAction(Supplier<String> caller, boolean acquired) {
-		return mayBeOutdated(acquired) ? begin(new Call(caller, true), TransactionDefinition.PROPAGATION_SUPPORTS)
-				: null;
+		return mayBeOutdated(acquired, false)
+				? begin(new Call(caller, true), TransactionDefinition.PROPAGATION_SUPPORTS) : null;
 	}
 
 	/** Notes what would be refreshed for a lease, without refreshing anything. */
 	public EarlierReads earlierReads(Lease lease) {
-		return followsOtherHolders(lease) ? EarlierReads.ofThread(this.caches) : EarlierReads.NONE;
+		return followsOtherHolders(lease, true) ? EarlierReads.ofThread(this.caches) : EarlierReads.NONE;
 	}
 
-	private static boolean mayBeOutdated(boolean acquired) {
-		return !TransactionSynchronizationManager.getResourceMap().isEmpty() && followsOtherHolders(Lease.current())
-				&& (acquired || PendingRefresh.exists());
+	private static boolean mayBeOutdated(boolean acquired, boolean includesRoles) {
+		return !TransactionSynchronizationManager.getResourceMap().isEmpty()
+				&& followsOtherHolders(Lease.current(), includesRoles) && (acquired || PendingRefresh.exists());
 	}
 
 	private AmbientTransaction.@Nullable Scope begin(Call call, int propagation) {
@@ -128,8 +132,8 @@ public final class SessionCacheRefresher {
 		return null;
 	}
 
-	private static boolean followsOtherHolders(Lease lease) {
-		return lease != LeaseScope.unlocked() && !lease.lock().isRole() && lease.permits() == 1;
+	private static boolean followsOtherHolders(Lease lease, boolean includesRoles) {
+		return lease != LeaseScope.unlocked() && (includesRoles || !lease.lock().isRole()) && lease.permits() == 1;
 	}
 
 	private static boolean isInTransaction() {

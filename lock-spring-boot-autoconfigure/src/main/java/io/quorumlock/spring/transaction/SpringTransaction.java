@@ -135,7 +135,8 @@ public final class SpringTransaction implements AmbientTransaction {
 		if (outer != null) {
 			shared.parts().forEach((part) -> keepIn(outer, part));
 		}
-		return (this.reads != null) ? this.reads.beforeWork(work, acquired, isYoungerThanTransaction(shared)) : null;
+		return (this.reads != null) ? this.reads.beforeWork(work, shared, acquired, isYoungerThanTransaction(shared))
+				: null;
 	}
 
 	/**
