@@ -69,8 +69,7 @@ final class JoinedTransactionFinder {
 				.findFirst()
 				.orElse(null);
 		}
-		if (acquired && !lease.lock().isRole() && lease.permits() == 1
-				&& outerWriters(running).anyMatch((outer) -> endsBefore(shared, outer))) {
+		if (acquired && lease.permits() == 1 && outerWriters(running).anyMatch((outer) -> endsBefore(shared, outer))) {
 			warn(work, lease);
 		}
 		return null;
@@ -92,6 +91,17 @@ final class JoinedTransactionFinder {
 			return;
 		}
 		String name = work.describe();
+		if (lease.lock().isRole()) {
+			this.warnOnce.about(name)
+				.log("{} works for role '{}' within the transactions of several transaction managers, and the library "
+						+ "cannot tell which of them it writes to. The role can be handed over before the outer "
+						+ "transaction commits, so updates in that transaction can be lost. Start the work before the "
+						+ "inner transaction begins. Or use a method with @LeaderOnly, and let its @Transactional name "
+						+ "the manager of the outermost transaction to which it writes. If the work writes nothing in "
+						+ "the outer transaction, you can also set 'logging.level.{}' to error", name,
+						lease.lock().keys().get(0), logger.getName());
+			return;
+		}
 		this.warnOnce.about(name)
 			.log("{} takes lock '{}' within the transactions of several transaction managers, and the library cannot "
 					+ "tell which of them it writes to. The lock is released before the outer transaction commits, "
