@@ -40,7 +40,19 @@
 		</dependency>
 		<dependency>
 			<groupId>io.quorumlock</groupId>
+			<artifactId>lock-shedlock</artifactId>
+			<version>${project.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.quorumlock</groupId>
 			<artifactId>lock-spring-boot-starter</artifactId>
+			<version>${project.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.quorumlock</groupId>
+			<artifactId>lock-spring-integration</artifactId>
 			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>

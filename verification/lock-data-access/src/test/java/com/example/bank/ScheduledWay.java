@@ -1,0 +1,76 @@
+package com.example.bank;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+import io.quorumlock.Lease;
+import io.quorumlock.job.JobName;
+import io.quorumlock.job.Jobs;
+import io.quorumlock.testkit.TestTimeouts;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+
+/**
+ * Runs the work as an item of a job, on a thread of the library. Each branch has a job of
+ * its own, so that the test decides where an item runs. The jobs share their locks.
+ */
+@EnableScheduling
+class ScheduledWay {
+
+	private final Jobs jobs;
+
+	private final String job;
+
+	private final JdbcTemplate store;
+
+	private final Map<String, Runnable> items = new ConcurrentHashMap<>();
+
+	ScheduledWay(Jobs jobs, @Value("${bank.branch}") String job, JdbcTemplate store) {
+		this.store = store;
+		this.jobs = jobs;
+		this.job = job;
+	}
+
+	@LockWay("`Jobs.forEach` in a scheduled run")
+	public void runJob(String key, Runnable work) {
+		CompletableFuture<Void> begin = new CompletableFuture<>();
+		CompletableFuture<Void> outcome = begin.thenRun(work);
+		// If the library repeats the item, the work does not run again
+		this.items.put(key, () -> begin.complete(null));
+		try {
+			this.jobs.runAndWait(this.job, TestTimeouts.LIMIT);
+		}
+		finally {
+			this.items.remove(key);
+		}
+		outcome.join();
+	}
+
+	@JobName("${bank.branch}")
+	@Scheduled(cron = Scheduled.CRON_DISABLED)
+	public void depositAll() {
+		this.jobs.forEach("item", List.copyOf(this.items.keySet()), (key) -> {
+			this.items.get(key).run();
+			giveUpIfExpired(key, Lease.current());
+		});
+	}
+
+	/**
+	 * Lets a thawed holder notice its loss. The library would otherwise try to record the
+	 * item until the lease time of the tests is over.
+	 */
+	private void giveUpIfExpired(String key, Lease lease) {
+		if (this.store
+			.queryForList("select name from lock_name where name like ? and token = ? and session_id <> 'expired'",
+					String.class, "%" + key + "%", lease.fencingToken().value())
+			.isEmpty()) {
+			lease.close();
+		}
+	}
+
+}
