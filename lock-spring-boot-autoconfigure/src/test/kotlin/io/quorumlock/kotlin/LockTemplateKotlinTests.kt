@@ -31,7 +31,7 @@ internal class LockTemplateKotlinTests {
 	@Test
 	fun resultMayBeNull() {
 		assertThat(locks.execute(job) { System.getProperty("no such property")?.length }).isNull()
-		assertThat(locks.tryExecute(job) { System.getProperty("no such property")?.length }).isEmpty()
+		assertThat(locks.tryExecute(job) { System.getProperty("no such property")?.length }.isPresent).isFalse()
 	}
 
 	@Test

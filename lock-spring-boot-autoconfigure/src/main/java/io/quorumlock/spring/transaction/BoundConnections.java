@@ -90,7 +90,7 @@ final class BoundConnections {
 	static boolean takesNoWrites(DataSource dataSource) {
 		OpenTransaction owner = outerOwnerOf(holder(dataSource));
 		return (owner != null && !owner.mayWrite())
-				|| CommitPhases.isCommitting((transaction) -> isOf(transaction, dataSource));
+				|| TransactionPhases.isCommitting((transaction) -> isOf(transaction, dataSource));
 	}
 
 	/**

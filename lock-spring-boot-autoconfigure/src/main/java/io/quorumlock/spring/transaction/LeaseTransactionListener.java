@@ -44,12 +44,16 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 
 	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
-		if (beginFailure == null) {
-			RollbackSynchronization.begun(transaction);
-			CommitPhases.begun(transaction);
+		if (beginFailure != null) {
+			return;
 		}
+		TransactionPhases.begun(transaction);
+		if (LeaseScope.depth() == 0) {
+			return;
+		}
+		RollbackSynchronization.begun(transaction);
 		TransactionFence found = fence(transaction);
-		if (found != null && beginFailure == null && !transaction.isReadOnly()) {
+		if (found != null && !transaction.isReadOnly()) {
 			try {
 				found.begin(transaction);
 			}
@@ -64,7 +68,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	public void beforeCommit(TransactionExecution transaction) {
 		LeaseScope.ensureAllHeld();
 		CommitVetoes.check(transaction);
-		CommitPhases.committing(transaction);
+		TransactionPhases.committing(transaction);
 	}
 
 	@Override
@@ -87,7 +91,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 
 	private static void ended(TransactionExecution transaction) {
 		CommitVetoes.forget(transaction);
-		CommitPhases.ended(transaction);
+		TransactionPhases.ended(transaction);
 	}
 
 	/**

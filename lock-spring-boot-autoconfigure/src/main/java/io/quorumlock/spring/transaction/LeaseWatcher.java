@@ -96,7 +96,7 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 
 	@Override
 	public void beforeCommit(TransactionExecution transaction) {
-		if (transaction.isReadOnly() || !CommitPhases.isWhole(transaction)) {
+		if (transaction.isReadOnly() || !TransactionPhases.isWhole(transaction)) {
 			return;
 		}
 		for (WatchedLease lease : watched()) {

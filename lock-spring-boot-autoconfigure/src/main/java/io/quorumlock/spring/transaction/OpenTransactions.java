@@ -44,7 +44,7 @@ final class OpenTransactions {
 	static List<OpenTransaction> writing() {
 		// Once its commit has begun, a transaction would not report that it is over
 		if (SpringTransaction.isActive() && all().stream().noneMatch(OpenTransaction::isInnermost)
-				&& !CommitPhases.isCommitting()) {
+				&& !TransactionPhases.isCommitting()) {
 			add(new OpenTransaction(null, TransactionSynchronizationManager.isCurrentTransactionReadOnly()));
 		}
 		return all().isEmpty() ? List.of()
@@ -119,7 +119,7 @@ final class OpenTransactions {
 
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
-			if (beginFailure == null && CommitPhases.isWhole(transaction)
+			if (beginFailure == null && TransactionPhases.isWhole(transaction)
 					&& transaction instanceof DefaultTransactionStatus status) {
 				Object key = resourceKey();
 				Object resource = (key != null) ? TransactionSynchronizationManager.getResource(key) : null;
@@ -155,9 +155,9 @@ final class OpenTransactions {
 		}
 
 		private static @Nullable OpenTransaction find(TransactionExecution transaction) {
-			if (CommitPhases.isWhole(transaction)) {
+			if (TransactionPhases.isWhole(transaction)) {
 				for (OpenTransaction open : all()) {
-					if (CommitPhases.isSame(open.execution(), transaction)) {
+					if (TransactionPhases.isSame(open.execution(), transaction)) {
 						return open;
 					}
 				}

@@ -173,7 +173,7 @@ public final class TransactionFence {
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease) {
-		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly() && !CommitPhases.isCommitting()) {
+		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly() && !TransactionPhases.isCommitting()) {
 			join(lease, fenced().filter((dataSource) -> !BoundConnections.takesNoWrites(dataSource)));
 		}
 	}

@@ -34,6 +34,8 @@ final class WatchedLease extends ForwardingLease {
 
 	private final Thread thread = Thread.currentThread();
 
+	private final long number = TransactionPhases.nextLeaseNumber();
+
 	private final UnprotectedLeaseWarnings warnings;
 
 	/**
@@ -115,11 +117,11 @@ final class WatchedLease extends ForwardingLease {
 
 	/** Returns whether the innermost transaction is older than the lease. */
 	boolean wasAcquiredInCurrentTransaction() {
-		return Thread.currentThread() == this.thread && this.running.stream().anyMatch(OpenTransaction::isInnermost);
+		return TransactionPhases.isOlder(null, this.number);
 	}
 
 	boolean wasAcquiredIn(OpenTransaction transaction) {
-		return this.running.contains(transaction);
+		return TransactionPhases.isOlder(transaction.execution(), this.number);
 	}
 
 	@Override

@@ -128,12 +128,13 @@ abstract class EveryWayContract {
 	}
 
 	/**
-	 * Whatever the table says, only these may lose an update without a warning. A role
-	 * does not keep its own calls apart, so it does not protect earlier reads either.
+	 * Whatever the table says, only these may lose an update without a warning.
+	 * {@code @LeaderOnly} takes no lock: it does not keep its own calls apart, so it does
+	 * not protect earlier reads either.
 	 */
 	private static boolean hasDocumentedLimit(Program way, Situation situation) {
 		return way.kind() == Kind.ASYNCHRONOUS || way.kind() == Kind.SHEDLOCK
-				|| (way.kind() == Kind.ROLE && situation.readsBeforeTheLock());
+				|| (way.kind() == Kind.ROLE && way.row().startsWith("`@LeaderOnly`") && situation.readsBeforeTheLock());
 	}
 
 	private static String outcome(Result result) {
