@@ -14,6 +14,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.election.Leadership;
 import kotlin.internal.LowPriorityInOverloadResolution;
+import org.jspecify.annotations.NonNull;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -142,8 +143,8 @@ public interface LockTemplate {
 	 * @throws LeaseLostException if the lease was lost before the block returned
 	 */
 	@LowPriorityInOverloadResolution
-	<T, E extends Exception> Optional<T> tryExecute(LeaseRequest request, LockedAction<? extends @Nullable T, E> block)
-			throws E;
+	<T extends @Nullable Object, E extends Exception> Optional<@NonNull T> tryExecute(LeaseRequest request,
+			LockedAction<T, E> block) throws E;
 
 	/**
 	 * The variant of {@link #tryExecute(LeaseRequest, LockedAction)} that Kotlin chooses.
@@ -154,9 +155,9 @@ public interface LockTemplate {
 	 * {@code null}
 	 * @throws Exception in the same cases as the other variant
 	 */
-	default <T> Optional<T> tryExecute(LeaseRequest request, LeaseAction<? extends @Nullable T> block)
+	default <T extends @Nullable Object> Optional<@NonNull T> tryExecute(LeaseRequest request, LeaseAction<T> block)
 			throws Exception {
-		LockedAction<@Nullable T, Exception> checked = block::run;
+		LockedAction<T, Exception> checked = block::run;
 		return tryExecute(request, checked);
 	}
 

@@ -6,6 +6,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockedAction;
 import io.quorumlock.internal.LeaseScope;
+import org.jspecify.annotations.NonNull;
 import org.jspecify.annotations.Nullable;
 
 /** The template that runs each block without a lock. */
@@ -24,8 +25,8 @@ final class UnlockedTemplate implements LockTemplate {
 	}
 
 	@Override
-	public <T, E extends Exception> Optional<T> tryExecute(LeaseRequest request,
-			LockedAction<? extends @Nullable T, E> block) throws E {
+	public <T extends @Nullable Object, E extends Exception> Optional<@NonNull T> tryExecute(LeaseRequest request,
+			LockedAction<T, E> block) throws E {
 		return Optional.ofNullable(block.run(LeaseScope.unlocked()));
 	}
 

@@ -30,7 +30,8 @@ internal class LockTemplateKotlinTests {
 
 	@Test
 	fun resultMayBeNull() {
-		assertThat(locks.execute(job) { System.getProperty("no such property")?.length }).isNull()
+		val length: Int? = locks.execute(job) { System.getProperty("no such property")?.length }
+		assertThat(length).isNull()
 		assertThat(locks.tryExecute(job) { System.getProperty("no such property")?.length }.isPresent).isFalse()
 	}
 

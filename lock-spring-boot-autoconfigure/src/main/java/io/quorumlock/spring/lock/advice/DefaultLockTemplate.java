@@ -27,6 +27,7 @@ import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.template.LockTemplate;
 import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.NonNull;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -85,8 +86,8 @@ public final class DefaultLockTemplate implements LockTemplate {
 	}
 
 	@Override
-	public <T, E extends Exception> Optional<T> tryExecute(LeaseRequest request,
-			LockedAction<? extends @Nullable T, E> block) throws E {
+	public <T extends @Nullable Object, E extends Exception> Optional<@NonNull T> tryExecute(LeaseRequest request,
+			LockedAction<T, E> block) throws E {
 		Assert.notNull(block, "'block' must not be null");
 		LockedAction<Optional<T>, E> wrapped = (lease) -> Optional.ofNullable(block.run(lease));
 		return acquireAndRun(request, OnContention.SKIP, wrapped);
