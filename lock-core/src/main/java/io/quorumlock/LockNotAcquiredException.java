@@ -102,7 +102,8 @@ public final class LockNotAcquiredException extends LockException {
 		if (held.stream().anyMatch((each) -> overlap(each, lock))) {
 			return "It has requested a lock that it already holds. Nest such calls with LockTemplate, "
 					+ "execute() or @DistributedLock, which are reentrant. Under a lease from acquire(), "
-					+ "make the call within LockTemplate.runUnder()";
+					+ "make the call within LockTemplate.runUnder(). A transaction in which runUnder() has used "
+					+ "a lease keeps that lease until it ends";
 		}
 		return "If the holder needs such a lock, the two calls deadlock. Take locks in the same order everywhere";
 	}

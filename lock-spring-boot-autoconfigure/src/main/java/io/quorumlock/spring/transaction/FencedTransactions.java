@@ -1,5 +1,6 @@
 package io.quorumlock.spring.transaction;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.jdbc.store.FenceTable;
 
+import org.springframework.core.Ordered;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -36,6 +38,20 @@ final class FencedTransactions {
 	/** Whether a transaction has passed with any lock. */
 	boolean contains(ConnectionHolder transaction) {
 		return this.passed.get().values().stream().anyMatch((checks) -> checks.containsKey(transaction));
+	}
+
+	/**
+	 * Whether an open transaction of the thread has passed with an earlier lease on a key
+	 * of the lock.
+	 */
+	boolean containsEarlier(Lease lease) {
+		LockName lock = lease.lock();
+		return this.passed.get()
+			.keySet()
+			.stream()
+			.filter((earlier) -> earlier.lock().name().equals(lock.name())
+					&& !earlier.token().equals(lease.fencingToken()))
+			.anyMatch((earlier) -> lock.keys().isEmpty() || !Collections.disjoint(earlier.lock().keys(), lock.keys()));
 	}
 
 	/** The tables that any open transaction of the thread has passed with a lock. */
@@ -93,6 +109,12 @@ final class FencedTransactions {
 			this.transaction = transaction;
 		}
 
+		/** Comes first, because other callbacks may begin the next transaction. */
+		@Override
+		public int getOrder() {
+			return Ordered.HIGHEST_PRECEDENCE;
+		}
+
 		@Override
 		public void savepoint(Object savepoint) {
 			this.laterSavepoints.add(savepoint);
@@ -103,6 +125,11 @@ final class FencedTransactions {
 			if (!this.laterSavepoints.contains(savepoint)) {
 				remove(this.check, this.transaction);
 			}
+		}
+
+		@Override
+		public void afterCommit() {
+			remove(this.check, this.transaction);
 		}
 
 		@Override

@@ -72,7 +72,10 @@ final class JoinedTransactionFinder {
 		if (acquired && lease.permits() == 1 && outerWriters(running).anyMatch((outer) -> endsBefore(shared, outer))) {
 			warn(work, lease);
 		}
-		return null;
+		// An older lease is held longer only if its holder releases it within that
+		// transaction
+		return (shared.isBorrowed() && lease instanceof WatchedLease)
+				? outerWriters(running).filter((outer) -> !endsBefore(shared, outer)).findFirst().orElse(null) : null;
 	}
 
 	private static Stream<OpenTransaction> outerWriters(List<OpenTransaction> running) {

@@ -173,7 +173,12 @@ public final class TransactionFence {
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease) {
-		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly() && !TransactionPhases.isCommitting()) {
+		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || TransactionPhases.isCommitting()) {
+			return;
+		}
+		// The callback of a commit would wait for its own outer transaction, which keeps
+		// later holders out anyway
+		if (!(TransactionPhases.isCommitting((any) -> true) && this.fenced.containsEarlier(lease))) {
 			join(lease, fenced().filter((dataSource) -> !BoundConnections.takesNoWrites(dataSource)));
 		}
 	}

@@ -59,6 +59,13 @@ final class TransactionPhases {
 		}
 	}
 
+	/**
+	 * Returns {@code false} unless the thread has a transaction whose manager is a bean.
+	 */
+	static boolean isKnown() {
+		return INNERMOST.get() != null;
+	}
+
 	/** Returns whether the innermost transaction of this thread is committing. */
 	static boolean isCommitting() {
 		Phase innermost = INNERMOST.get();

@@ -181,7 +181,7 @@ final class WatchedLease extends ForwardingLease {
 		}
 		this.settled = true;
 		if ((!this.running.isEmpty() && this.running.stream().anyMatch(OpenTransaction::mayWrite))
-				|| !OpenTransactions.writing().isEmpty()) {
+				|| (TransactionPhases.isKnown() && !OpenTransactions.writing().isEmpty())) {
 			this.warnings.releasedBeforeCommit(lock());
 		}
 		if (lacksFence() || this.committedOutdated) {

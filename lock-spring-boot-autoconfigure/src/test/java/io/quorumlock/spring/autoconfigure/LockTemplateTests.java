@@ -39,6 +39,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 /** Tests the blocks of the template on a real database. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -244,6 +245,23 @@ class LockTemplateTests {
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> this.application
 			.inTransaction(() -> TransactionSynchronizationManager.registerSynchronization(listener)));
 		assertThat(added()).isOne();
+	}
+
+	@Test
+	void callbackIsFencedAlthoughTheCommittedTransactionHadTheSameLease() {
+		TransactionTemplate own = this.application.transactions();
+		own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		List<Throwable> failures = new ArrayList<>();
+		this.application.inTransaction(() -> {
+			LockingApplication.afterCompletion(() -> {
+				CompletableFuture.runAsync(this.application::overtake).join();
+				failures.add(catchThrowable(
+						() -> own.executeWithoutResult((status) -> locked("run", this.application::add))));
+			});
+			locked("run", this::nothing);
+		});
+		assertThat(failures).singleElement().isInstanceOf(LeaseLostException.class);
+		assertThat(added()).isZero();
 	}
 
 	@Test

@@ -14,6 +14,8 @@ import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -85,6 +87,18 @@ final class LockingApplication implements AutoCloseable {
 	void overtake() {
 		assertThat(jdbc().update("update lock_fence set token = token + 1000000000000 where name like '%/%'"))
 			.isPositive();
+	}
+
+	/** Runs a task when a {@code @TransactionalEventListener} would run. */
+	static void afterCompletion(Runnable task) {
+		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+			@Override
+			public void afterCompletion(int status) {
+				task.run();
+			}
+
+		});
 	}
 
 	@Override

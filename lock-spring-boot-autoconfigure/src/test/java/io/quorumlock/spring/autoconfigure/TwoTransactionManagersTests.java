@@ -260,6 +260,28 @@ class TwoTransactionManagersTests {
 		});
 	}
 
+	@Test
+	void callbackOfACommitDoesNotWaitForTheFenceOfTheOuterTransaction() {
+		TransactionTemplate own = transactions("first");
+		own.setPropagationBehavior(TransactionDefinition.PROPAGATION_REQUIRES_NEW);
+		in("first", () -> in("second", () -> {
+			this.stock.inSecond(this::noteLease);
+			LockingApplication
+				.afterCompletion(() -> own.executeWithoutResult((status) -> this.stock.inFirst(this::noteLease)));
+		}));
+		assertThat(this.leases).hasSize(2).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void olderLeaseThatIsReleasedWithinTheOuterTransactionIsKeptUntilItsEnd() {
+		Lease lease = acquire();
+		in("second", () -> {
+			in("first", () -> this.application.template().runUnder(lease, this::noteLease));
+			lease.close();
+			assertThat(lease.isHeld()).isTrue();
+		});
+	}
+
 	private List<Long> fencedTokens() {
 		return this.application.jdbc().queryForList("select token from lock_fence", Long.class);
 	}

@@ -5,6 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
+import javax.sql.DataSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -171,7 +174,8 @@ class UnprotectedLeaseTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "no transaction", "read-only", "within read-only", "rolled back", "permits", "token",
-			"late token", "term", "template", "other thread", "after commit", "within callback", "own role" })
+			"late token", "term", "template", "other thread", "after commit", "within callback", "own role",
+			"no bean" })
 	void correctProgramGetsNoWarning(String program) throws InterruptedException {
 		TransactionTemplate reading = this.application.transactions();
 		reading.setReadOnly(true);
@@ -210,6 +214,11 @@ class UnprotectedLeaseTests {
 			});
 			case "within callback" ->
 				this.application.inTransaction(() -> afterCommit(() -> this.application.acquire(REQUEST).close()));
+			case "no bean" -> {
+				Lease lease = this.manager.acquire(REQUEST);
+				new TransactionTemplate(new JdbcTransactionManager(this.application.context.getBean(DataSource.class)))
+					.executeWithoutResult((status) -> afterCommit(lease::close));
+			}
 			default -> annotated().asLeader(() -> {
 				try (Lease lease = leadership().enter().orElseThrow()) {
 					this.application.add();
