@@ -157,6 +157,8 @@ public interface Lease extends AutoCloseable {
 	/**
 	 * Releases the lock without waiting for the store. Further calls have no effect. If
 	 * the store does not confirm the release, the library repeats it in the background.
+	 * If {@code LockTemplate.runUnder} has used this lease in a transaction that is still
+	 * open, the release can be left to the end of that transaction.
 	 * @return a stage that completes when the store has confirmed the release, or when
 	 * waiting for the confirmation has timed out. It never completes exceptionally
 	 */

@@ -141,8 +141,8 @@ public interface LockManager {
 	 * <li>{@link Lease#current()} does not return this lease. Use the lease that is
 	 * passed to the action.
 	 * <li><strong>The action's transactions are not fenced with this lease</strong>, so
-	 * they can commit after the lease was lost. To have them fenced, call {@code execute}
-	 * on a thread that may block.
+	 * they can commit after the lease was lost. To have them fenced, pass the lease to
+	 * {@code LockTemplate.runUnder} on a thread that may block.
 	 * </ul>
 	 * <p>
 	 * Cancelling the returned future stops the wait for the lock. If the action has
