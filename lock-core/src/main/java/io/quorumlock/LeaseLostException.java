@@ -18,6 +18,8 @@ public final class LeaseLostException extends LockException {
 
 	private volatile boolean rolledBack;
 
+	private volatile boolean transactionRolledBack;
+
 	/**
 	 * Creates an exception.
 	 * @param lock the lock whose lease has ended
@@ -44,10 +46,8 @@ public final class LeaseLostException extends LockException {
 	 * Returns whether the call is known to have been rolled back. That is so if the
 	 * outermost locked method began its own blocking transaction with
 	 * {@code @Transactional}, used no other transaction or {@code DataSource}, and the
-	 * rollback succeeded. For a block of {@code LockTemplate} or an action of
-	 * {@link LockManager#execute}, it is enough that it began exactly one such
-	 * transaction that may write. Other effects remain, such as an email, the work of
-	 * another thread, or a statement that a block has sent outside of its transaction.
+	 * rollback succeeded. Other effects remain, such as an email or the work of another
+	 * thread.
 	 * @return {@code false} if some or all of the work may have been committed
 	 */
 	public boolean isRolledBack() {
@@ -61,6 +61,25 @@ public final class LeaseLostException extends LockException {
 	 */
 	public void setRolledBack(boolean rolledBack) {
 		this.rolledBack = rolledBack;
+	}
+
+	/**
+	 * Returns whether the only transaction of a block was rolled back. The block may
+	 * still have sent statements outside of it. This method is internal and may change in
+	 * any version.
+	 * @return {@code false} if a transaction of the block may have been committed
+	 */
+	public boolean isTransactionRolledBack() {
+		return this.transactionRolledBack;
+	}
+
+	/**
+	 * Records what has become of the transaction of a block. This method is internal and
+	 * may change in any version.
+	 * @param transactionRolledBack whether its only transaction was rolled back
+	 */
+	public void setTransactionRolledBack(boolean transactionRolledBack) {
+		this.transactionRolledBack = transactionRolledBack;
 	}
 
 }

@@ -39,9 +39,14 @@ class LockExceptionHandler {
 			return retryLater(HttpStatus.CONFLICT,
 					"The operation lost its lock, and its transaction was rolled back. Try again later.");
 		}
+		// A retry is not invited, because a statement in auto-commit mode would be
+		// repeated
+		String detail = ex.isTransactionRolledBack()
+				? "The operation lost its lock, and its transaction was rolled back. Check for changes outside of "
+						+ "that transaction before you repeat it."
+				: "The operation lost its lock, and may have taken effect in whole or in part. Check its result.";
 		return ResponseEntity.status(HttpStatus.CONFLICT)
-			.body(ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT,
-					"The operation lost its lock, and may have taken effect in whole or in part. Check its result."));
+			.body(ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, detail));
 	}
 
 	@ExceptionHandler

@@ -18,8 +18,8 @@ import org.springframework.util.ClassUtils;
  * {@link LeaseLostException#isRolledBack()}. A rollback counts only if it has ended the
  * only transaction of the call, and if that was never suspended. Statements in
  * auto-commit mode cannot be seen, so the transaction of an annotated method must also
- * have enclosed the whole method. A block cannot declare a transaction, so it is taken to
- * write only in its transaction. Only the thread of the call uses an object.
+ * have enclosed the whole method. A block cannot declare a transaction, so only the fate
+ * of its transaction is reported. Only the thread of the call uses an object.
  */
 final class RollbackSynchronization implements TransactionSynchronization {
 
@@ -66,8 +66,9 @@ final class RollbackSynchronization implements TransactionSynchronization {
 		Throwable cause = (failure instanceof Exception) ? failure : null;
 		for (int i = 0; cause != null && i < MAX_CAUSES; i++) {
 			if (cause instanceof LeaseLostException lost) {
-				lost.setRolledBack(this.rolledBack && !this.mayHaveWrittenElsewhere
-						&& (this.method == null || encloses(this.method)));
+				boolean isOnlyTransaction = this.rolledBack && !this.mayHaveWrittenElsewhere;
+				lost.setRolledBack(isOnlyTransaction && this.method != null && encloses(this.method));
+				lost.setTransactionRolledBack(isOnlyTransaction && this.method == null);
 			}
 			cause = cause.getCause();
 		}

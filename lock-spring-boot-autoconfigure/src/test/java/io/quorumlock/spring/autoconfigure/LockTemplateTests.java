@@ -30,6 +30,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -202,7 +204,7 @@ class LockTemplateTests {
 		this.application.overtake();
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> locked(way, this.application::add))
 			.withMessageContaining("a later holder")
-			.matches(LeaseLostException::isRolledBack);
+			.matches(LeaseLostException::isTransactionRolledBack);
 		assertThat(added()).isOne();
 	}
 
@@ -212,7 +214,7 @@ class LockTemplateTests {
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> locked(way, () -> {
 			this.application.add();
 			this.application.inTransaction(() -> this.application.manager().engine().revoke(Lease.current()));
-		})).matches((lost) -> !lost.isRolledBack());
+		})).matches((lost) -> !lost.isRolledBack() && !lost.isTransactionRolledBack());
 		assertThat(added()).isOne();
 	}
 
@@ -224,8 +226,24 @@ class LockTemplateTests {
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> locked(way, () -> {
 			this.application.jdbc().update("update counter set n = n + 1");
 			reading.executeWithoutResult((status) -> this.application.manager().engine().revoke(Lease.current()));
-		})).matches((lost) -> !lost.isRolledBack());
+		})).matches((lost) -> !lost.isRolledBack() && !lost.isTransactionRolledBack());
 		assertThat(added()).isOne();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "run", "execute" })
+	void responseNamesTheRollbackButInvitesNoRetry(String way) {
+		LeaseLostException lost = assertThatExceptionOfType(LeaseLostException.class)
+			.isThrownBy(() -> locked(way, () -> {
+				this.application.jdbc().update("update counter set n = n + 1");
+				this.application.inTransaction(() -> this.application.manager().engine().revoke(Lease.current()));
+			}))
+			.actual();
+		ResponseEntity<ProblemDetail> response = new LockExceptionHandler().handle(lost);
+		assertThat(added()).isOne();
+		assertThat(lost.isRolledBack()).isFalse();
+		assertThat(response.getHeaders().getFirst("Retry-After")).isNull();
+		assertThat(response.getBody().getDetail()).contains("was rolled back").doesNotContain("may have taken effect");
 	}
 
 	@Test
