@@ -2,7 +2,6 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -113,7 +112,7 @@ final class EntityColumnReader {
 	private @Nullable List<Object[]> attempt(SessionImplementor callers, Connection connection, RowQuery query,
 			List<Object> ids, boolean mayFail) throws SQLException {
 		boolean trial = !this.proven.contains(query.name());
-		Savepoint start = (trial || mayFail) ? EntityTableInspector.savepoint(connection) : null;
+		Attempt attempt = (trial || mayFail) ? Attempt.begin(connection) : Attempt.withoutSavepoint(connection);
 		try (Session own = ((Session) callers).getSessionFactory()
 			.withOptions()
 			.connection(connection)
@@ -141,13 +140,11 @@ final class EntityColumnReader {
 						+ "their table is missing here. " + SourceCheck.REMEDY, ex);
 			}
 			logger.debug("Could not run {}", query.name(), ex);
-			if (start != null) {
-				connection.rollback(start);
-			}
+			attempt.undo();
 			return null;
 		}
 		finally {
-			EntityTableInspector.release(connection, start);
+			attempt.end();
 		}
 	}
 

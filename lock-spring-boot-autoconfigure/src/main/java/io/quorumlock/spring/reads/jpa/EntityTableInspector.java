@@ -1,9 +1,7 @@
 package io.quorumlock.spring.reads.jpa;
 
-import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
@@ -91,7 +89,7 @@ final class EntityTableInspector {
 		boolean roundsTimes = !(dialect instanceof MariaDBDialect || dialect instanceof DB2Dialect
 				|| dialect instanceof HANADialect || dialect instanceof HSQLDialect);
 		return session.doReturningWork((connection) -> {
-			Savepoint start = savepoint(connection);
+			Attempt attempt = Attempt.begin(connection);
 			try (Statement statement = connection.createStatement(); ResultSet none = statement.executeQuery(query)) {
 				return ColumnRounding.of(none.getMetaData(), connection.getMetaData().getDriverName(), roundsTimes);
 			}
@@ -104,10 +102,11 @@ final class EntityTableInspector {
 					throw ex;
 				}
 				logger.debug("Could not run {}", query, ex);
-				if (start != null) {
-					connection.rollback(start);
-				}
+				attempt.undo();
 				return null;
+			}
+			finally {
+				attempt.end();
 			}
 		});
 	}
@@ -115,32 +114,6 @@ final class EntityTableInspector {
 	/** While the caller streams a result, MySQL's driver sends no other statement. */
 	static boolean isBusy(SessionImplementor session, RuntimeException failure) {
 		return failure instanceof GenericJDBCException && !session.getPersistenceContextInternal().isLoadFinished();
-	}
-
-	/**
-	 * Sets a savepoint if the connection is in a transaction, which a failed statement
-	 * would end on PostgreSQL.
-	 */
-	static @Nullable Savepoint savepoint(Connection connection) {
-		try {
-			return connection.getAutoCommit() ? null : connection.setSavepoint();
-		}
-		catch (SQLException ex) {
-			logger.debug("Could not set a savepoint, which is usual in a JTA transaction", ex);
-			return null;
-		}
-	}
-
-	/** Lets the transaction go on as if it had never had the savepoint. */
-	static void release(Connection connection, @Nullable Savepoint savepoint) {
-		try {
-			if (savepoint != null) {
-				connection.releaseSavepoint(savepoint);
-			}
-		}
-		catch (SQLException ex) {
-			logger.debug("Could not release a savepoint, which not every driver supports", ex);
-		}
 	}
 
 }

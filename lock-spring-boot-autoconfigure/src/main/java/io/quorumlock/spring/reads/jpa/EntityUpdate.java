@@ -42,7 +42,7 @@ final class EntityUpdate {
 		this.entry = loaded.entry();
 		this.type = this.entry.getPersister();
 		this.values = refresh.values(false);
-		this.effect = refresh.history().callbackEffect(this.entry);
+		this.effect = loaded.effect();
 	}
 
 	/** Call this once all entities have reported. */

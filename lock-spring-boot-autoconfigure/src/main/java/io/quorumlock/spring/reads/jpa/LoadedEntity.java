@@ -90,6 +90,10 @@ final class LoadedEntity {
 		return this.entry;
 	}
 
+	@Nullable CallbackEffect effect() {
+		return this.effect;
+	}
+
 	IdentityHashMap<EntityAttribute, @Nullable Object> row() {
 		return this.row;
 	}

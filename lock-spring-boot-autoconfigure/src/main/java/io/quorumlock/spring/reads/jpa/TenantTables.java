@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.sql.Savepoint;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -125,7 +124,7 @@ final class TenantTables {
 		boolean mayMove = isUnqualified(table)
 				&& !session.getFactory().getSessionFactoryOptions().isMultiTenancyEnabled();
 		return session.doReturningWork((connection) -> {
-			Savepoint start = EntityTableInspector.savepoint(connection);
+			Attempt attempt = Attempt.begin(connection);
 			try (PreparedStatement statement = connection.prepareStatement(CATALOG)) {
 				statement.setString(1, plainName(table));
 				statement.setString(2, table);
@@ -140,13 +139,11 @@ final class TenantTables {
 			}
 			catch (SQLException ex) {
 				logger.debug("Could not ask the catalog for the table {}", table, ex);
-				if (start != null) {
-					connection.rollback(start);
-				}
+				attempt.undo();
 				return Table.UNKNOWN;
 			}
 			finally {
-				EntityTableInspector.release(connection, start);
+				attempt.end();
 			}
 		});
 	}
