@@ -174,6 +174,14 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	}
 
 	@Override
+	public boolean isWriting() {
+		return TransactionSynchronizationManager.isSynchronizationActive() && !TransactionSynchronizationManager
+			.isCurrentTransactionReadOnly() && TransactionSynchronizationManager.getSynchronizations()
+				.stream()
+				.anyMatch((each) -> each instanceof CallFindings call && call.withOuterCalls().anyMatch(this::equals));
+	}
+
+	@Override
 	public boolean refuseIfLate(Object item, String reason, String remedy, Function<String, RuntimeException> failure) {
 		List<CallFindings> outdated = withOuterCalls().filter((each) -> each.late || each.isPostponed(item)).toList();
 		for (CallFindings each : outdated) {

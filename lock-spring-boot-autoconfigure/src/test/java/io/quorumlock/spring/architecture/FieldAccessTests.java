@@ -22,7 +22,7 @@ class FieldAccessTests {
 			.doNotHaveSimpleName("ForeignField")
 			// They read objects of the application, and expect no particular field
 			.and()
-			.haveNameNotMatching(".*\\.(KeyFormatter|ObjectTrees|RoundCall)(\\$.*)?")
+			.haveNameNotMatching(".*\\.(KeyFormatter|ObjectTrees|RoundCall|TransientFields)(\\$.*)?")
 			.should()
 			.accessTargetWhere(DescribedPredicate.describe("a field is accessed by reflection",
 					(access) -> access.getTarget().getFullName().matches(FIELD_ACCESS)))

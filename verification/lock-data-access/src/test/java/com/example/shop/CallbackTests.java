@@ -1,6 +1,9 @@
 package com.example.shop;
 
 import java.time.LocalDateTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntSupplier;
 
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -14,6 +17,8 @@ import jakarta.persistence.Table;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.util.StringUtils;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -23,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CallbackTests extends OwnShopCase {
 
 	CallbackTests() {
-		super(onPostgres(Patient.class, Order.class, Logged.class, Numbered.class),
+		super(onPostgres(Patient.class, Order.class, Logged.class, Numbered.class, Tagged.class, Aggregate.class),
 				"create table file (id bigint primary key, text text, note text, count int, stamp timestamp, qty int)",
 				"""
 						create function stamp() returns trigger language plpgsql
@@ -93,15 +98,125 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
-	void entityWithAPendingChangeGetsTheColumnsAndAWarningInsteadOfItsCallbacks() {
-		Outcome outcome = run(true, () -> {
+	void entityWithAPendingChangeGetsTheColumnsWithoutItsCallbacks() {
+		assertThat(assertRefreshed(() -> {
 			Patient patient = find(Patient.class, 1);
 			patient.note = "called";
 			otherHolder("update file set count = 5");
 			locked(() -> see(patient.loads + patient.text + patient.count++));
+		})).containsExactly("1Abc5");
+		assertThat(rows(allRows())).containsExactly("Bcd:called:6");
+	}
+
+	@Test
+	void outdatedObjectOfACallbackIsNotWrittenBack() {
+		assertRefusedWith("Bcd,rival:null:0", () -> {
+			Tagged tagged = find(Tagged.class, 1);
+			tagged.note = "called";
+			otherHolder("update file set text = 'Bcd,rival'");
+			locked(() -> tagged.tags.add("own"));
 		});
-		assertThat(outcome.seen()).containsExactly("1Abc5");
-		assertThat(outcome.rows()).containsExactly("Bcd:called:6");
+	}
+
+	@Test
+	void remedyForAnOutdatedObjectLetsBothUpdatesCount() {
+		assertRefreshed(() -> {
+			Tagged tagged = find(Tagged.class, 1);
+			otherHolder("update file set text = 'Bcd,rival'");
+			locked(() -> {
+				tagged.note = "called";
+				tagged.tags.add("own");
+			});
+		});
+		assertThat(rows(allRows())).containsExactly("Bcd,rival,own:called:0");
+	}
+
+	@Test
+	void changeThatUndoesAnOwnWriteIsNotOverwritten() {
+		assertRefusedWith("Bcd:first:0", () -> {
+			Tagged tagged = find(Tagged.class, 1);
+			transaction(() -> {
+				tagged.note = "first";
+				tagged.tags.add("own");
+			});
+			tagged.note = "second";
+			otherHolder("update file set text = 'Bcd'");
+			locked(() -> tagged.count++);
+		});
+	}
+
+	@Test
+	void entityThatTheRequestHasCreatedIsNotWrittenBackEither() {
+		assertRefusedWith("rival:null:0", () -> {
+			given("delete from file");
+			Tagged tagged = new Tagged();
+			transaction(() -> this.entities.persist(tagged));
+			tagged.note = "called";
+			otherHolder("update file set text = 'rival'");
+			locked(() -> tagged.count++);
+		});
+	}
+
+	@Test
+	void decisionOnAnOutdatedValueOfACallbackIsNotSaved() {
+		assertRefusedWith("Bcd:null:0", () -> {
+			Order order = find(Order.class, 1);
+			order.note = "called";
+			otherHolder("update file set qty = 0");
+			locked(() -> order.text = order.available ? "sold" : "refused");
+		});
+	}
+
+	@Test
+	void outdatedEntityCanBeSavedOnceItHasBeenReadAgain() {
+		Outcome outcome = run(true, () -> {
+			Tagged tagged = find(Tagged.class, 1);
+			tagged.note = "called";
+			otherHolder("update file set text = 'Bcd,rival'");
+			locked(() -> {
+				this.entities.refresh(tagged);
+				tagged.count++;
+			});
+		});
+		assertThat(outcome.failure()).isNull();
+		assertThat(outcome.rows()).containsExactly("Bcd,rival:null:1");
+	}
+
+	@Test
+	void changeOfTheCallerToAnObjectOfACallbackIsKept() {
+		assertRefreshed(() -> {
+			Tagged tagged = find(Tagged.class, 1);
+			tagged.note = "called";
+			tagged.tags.add("own");
+			otherHolder("update file set count = 5");
+			locked(() -> tagged.count++);
+		});
+		assertThat(rows(allRows())).containsExactly("Bcd,own:called:6");
+	}
+
+	@Test
+	void transientFieldsThatDoNotDependOnTheChangeHinderNoWrite() {
+		assertRefreshed(() -> {
+			Aggregate aggregate = find(Aggregate.class, 1);
+			aggregate.note = "called";
+			aggregate.events.add("called");
+			aggregate.comment = "by phone";
+			otherHolder("update file set count = 5");
+			locked(() -> aggregate.count++);
+		});
+		assertThat(rows(allRows())).containsExactly("Bcd:called:6");
+	}
+
+	@Test
+	void ownUpdatePastThePersistenceContextHindersNoWrite() {
+		Outcome outcome = run(true, () -> transaction(() -> {
+			Order order = find(Order.class, 1);
+			this.shop.jdbc().update("update file set qty = 0");
+			order.note = "called";
+			locked(() -> order.count++);
+		}));
+		assertThat(outcome.failure()).isNull();
+		assertThat(outcome.rows()).containsExactly("Bcd:called:1");
 		assertThat(outcome.warnings()).singleElement().asString().contains("@PostLoad callbacks cannot run again");
 	}
 
@@ -124,7 +239,9 @@ class CallbackTests extends OwnShopCase {
 			locked(() -> see(patient.text));
 		});
 		assertThat(outcome.seen()).containsExactly("Abc");
-		assertThat(outcome.warnings()).singleElement().asString().contains("that a @PostLoad callback sets");
+		assertThat(outcome.warnings()).anyMatch((each) -> each.contains("that a @PostLoad callback sets"));
+		assertThat(outcome.isRefusedOptimistically()).isTrue();
+		assertThat(outcome.rows()).containsExactly("Xyz:null:0");
 	}
 
 	@Test
@@ -157,6 +274,14 @@ class CallbackTests extends OwnShopCase {
 			locked(() -> numbered.count++);
 		});
 		assertThat(outcome.rows()).containsExactly("paid:No. 1:6");
+	}
+
+	private void assertRefusedWith(String row, Runnable program) {
+		Outcome outcome = run(true, program);
+		assertThat(outcome.isRefusedOptimistically()).as("%s", outcome).isTrue();
+		assertThat(outcome.failure()).hasMessageContaining("Change it only in the locked method");
+		assertThat(outcome.warnings()).singleElement().asString().contains("@PostLoad callbacks cannot run again");
+		assertThat(outcome.rows()).containsExactly(row);
 	}
 
 	/** Stands for a cipher. */
@@ -227,6 +352,49 @@ class CallbackTests extends OwnShopCase {
 		@PreUpdate
 		void countChange() {
 			this.count += this.text.equals(this.savedText) ? 0 : 1;
+		}
+
+	}
+
+	/** Keeps its text as a list, which it writes back at each update. */
+	@Entity(name = "Tagged")
+	@Table(name = "file")
+	static class Tagged extends File {
+
+		final transient List<String> tags = new ArrayList<>();
+
+		@PostLoad
+		void parse() {
+			this.tags.clear();
+			this.tags.addAll(List.of(StringUtils.commaDelimitedListToStringArray(this.text)));
+		}
+
+		@PreUpdate
+		void format() {
+			this.text = String.join(",", this.tags);
+		}
+
+	}
+
+	/** Has the usual transient fields, none of which depends on a column. */
+	@Entity(name = "Aggregate")
+	@Table(name = "file")
+	static class Aggregate extends File {
+
+		final transient Object monitor = new Object();
+
+		final transient List<String> events = new ArrayList<>();
+
+		transient boolean isNew = true;
+
+		transient String comment;
+
+		transient IntSupplier counter;
+
+		@PostLoad
+		void loaded() {
+			this.isNew = false;
+			this.counter = () -> this.count;
 		}
 
 	}

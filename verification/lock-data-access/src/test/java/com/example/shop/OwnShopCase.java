@@ -20,6 +20,11 @@ abstract class OwnShopCase extends ShopCase {
 		given(tables);
 	}
 
+	/** Takes a shop that has its tables already. */
+	OwnShopCase(Shop shop) {
+		super(shop);
+	}
+
 	/** Starts a shop on an empty database of PostgreSQL. */
 	static Shop onPostgres(Class<?>... entities) {
 		return Shop.of(List.of(entities), PostgresDatabase.create().url(), "spring.jpa.hibernate.ddl-auto=none");

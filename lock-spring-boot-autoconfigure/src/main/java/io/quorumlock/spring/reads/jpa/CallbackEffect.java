@@ -1,5 +1,7 @@
 package io.quorumlock.spring.reads.jpa;
 
+import java.util.List;
+
 import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
@@ -21,12 +23,17 @@ final class CallbackEffect {
 	/** The effect of the load, if this is the effect of a flush. */
 	private final @Nullable CallbackEffect ofLoad;
 
+	private final TransientFields fields;
+
+	private @Nullable List<@Nullable Object> derived;
+
 	/** Begins with the loaded state, before any callback has run. */
-	CallbackEffect(Object[] loaded) {
-		this(loaded, null);
+	CallbackEffect(Object[] loaded, TransientFields fields) {
+		this(loaded, fields, null);
 	}
 
-	private CallbackEffect(Object[] loaded, @Nullable CallbackEffect ofLoad) {
+	private CallbackEffect(Object[] loaded, TransientFields fields, @Nullable CallbackEffect ofLoad) {
+		this.fields = fields;
 		this.ofLoad = ofLoad;
 		this.before = loaded.clone();
 		this.after = loaded.clone();
@@ -38,7 +45,7 @@ final class CallbackEffect {
 	 * too, because running the callbacks of a load would not bring any other change back.
 	 */
 	CallbackEffect afterFlush(Object entity, EntityPersister type, Object[] flushed) {
-		CallbackEffect next = new CallbackEffect(flushed, (this.ofLoad != null) ? this.ofLoad : this);
+		CallbackEffect next = new CallbackEffect(flushed, this.fields, (this.ofLoad != null) ? this.ofLoad : this);
 		next.complete(entity, type);
 		return next;
 	}
@@ -48,6 +55,7 @@ final class CallbackEffect {
 	 * would slow each load down, so a change to it counts as the caller's.
 	 */
 	void complete(Object entity, EntityPersister type) {
+		this.derived = this.fields.read(entity);
 		Type[] types = type.getPropertyTypes();
 		Object[] values = type.getValues(entity);
 		for (int i = 0; i < types.length; i++) {
@@ -72,6 +80,14 @@ final class CallbackEffect {
 				this.after[i] = state[i];
 			}
 		}
+	}
+
+	/**
+	 * Returns the values of the transient fields, or {@code null} if a callback has
+	 * failed.
+	 */
+	@Nullable List<@Nullable Object> derived() {
+		return this.derived;
 	}
 
 	/** Returns the values as they were in the row. */

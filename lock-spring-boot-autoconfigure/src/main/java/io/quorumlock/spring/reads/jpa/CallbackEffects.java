@@ -31,9 +31,9 @@ final class CallbackEffects implements SessionEventListener {
 		return this.effects.get(entry);
 	}
 
-	void beforeCallbacks(EntityEntry entry) {
+	void beforeCallbacks(EntityEntry entry, TransientFields fields) {
 		if (entry.getLoadedState() != null) {
-			this.effects.put(entry, new CallbackEffect(entry.getLoadedState()));
+			this.effects.put(entry, new CallbackEffect(entry.getLoadedState(), fields));
 		}
 	}
 

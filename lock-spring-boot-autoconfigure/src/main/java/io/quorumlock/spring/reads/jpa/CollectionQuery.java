@@ -69,6 +69,13 @@ record CollectionQuery(RefreshContext refresh, CollectionPersister role, Hiberna
 		return updates;
 	}
 
+	/** Compares a collection without updating it. */
+	boolean isKnownToDiffer(LoadedCollection collection) {
+		Map<EntityKey, List<Element>> found = collection.baseline().whole()
+				? read(List.of(collection), collection.saved().size() + FURTHER_ROWS, true) : null;
+		return found != null && collection.differs(found.getOrDefault(collection.owner(), List.of()));
+	}
+
 	/** Returns the tables of the owner, of the collection and of its elements. */
 	private String[] tables() {
 		Stream<String[]> tables = Stream.of(this.role.getOwnerEntityPersister().getPropertySpaces(),

@@ -19,11 +19,7 @@ record EntityQuery(RefreshContext refresh, EntityPersister type) {
 
 	/** Compares the attributes that any of the entities has loaded. */
 	void compare(List<LoadedEntity> entities) {
-		List<EntityAttribute> attributes = EntityAttribute.allOf(this.type)
-			.stream()
-			.filter((each) -> !each.type().isCollectionType()
-					&& entities.stream().anyMatch((entity) -> EntityAttribute.isFetched(entity.loaded(each))))
-			.toList();
+		List<EntityAttribute> attributes = loadedAttributes(entities);
 		boolean mayFail = this.refresh.hideRows(this.type.getPropertySpaces())
 				|| attributes.stream().anyMatch((each) -> isJoined(each) && hidesTargets(each));
 		Map<EntityKey, Object[]> rows = read(entities.stream().map(LoadedEntity::key).toList(), attributes, mayFail);
@@ -38,6 +34,24 @@ record EntityQuery(RefreshContext refresh, EntityPersister type) {
 				compare(each, attributes, rows.get(each.key()));
 			}
 		}
+	}
+
+	/** Compares one entity, and draws no conclusion if its row is missing. */
+	boolean compareIfFound(LoadedEntity entity) {
+		List<EntityAttribute> attributes = loadedAttributes(List.of(entity));
+		Object[] row = readCarefully(entity.key(), attributes);
+		if (row != null) {
+			compare(entity, attributes, row);
+		}
+		return row != null;
+	}
+
+	private List<EntityAttribute> loadedAttributes(List<LoadedEntity> entities) {
+		return EntityAttribute.allOf(this.type)
+			.stream()
+			.filter((each) -> !each.type().isCollectionType()
+					&& entities.stream().anyMatch((entity) -> EntityAttribute.isFetched(entity.loaded(each))))
+			.toList();
 	}
 
 	private void compare(LoadedEntity entity, List<EntityAttribute> attributes, Object @Nullable [] row) {
@@ -66,14 +80,19 @@ record EntityQuery(RefreshContext refresh, EntityPersister type) {
 		if (!EntityAttribute.isFetched(held) || (held == null && stored == null)) {
 			return;
 		}
-		EntityKey target = values.keyOf((stored != null) ? stored : held);
-		if (values.isSame(attribute.type(), held, stored) || (target != null
-				&& new EntityQuery(this.refresh, target.getPersister()).readCarefully(target, List.of()) != null)) {
+		if (values.isSame(attribute.type(), held, stored)
+				|| finds(this.refresh, values.keyOf((stored != null) ? stored : held))) {
 			entity.compare(attribute, stored);
 		}
 		else if (hidesTargets(attribute)) {
 			this.refresh.outOfSight().add(entity.key());
 		}
+	}
+
+	/** Returns whether the row of an entity is in sight. */
+	static boolean finds(RefreshContext refresh, @Nullable EntityKey entity) {
+		return entity != null
+				&& new EntityQuery(refresh, entity.getPersister()).readCarefully(entity, List.of()) != null;
 	}
 
 	/** Returns {@code false} for a value of a row that says nothing about its column. */

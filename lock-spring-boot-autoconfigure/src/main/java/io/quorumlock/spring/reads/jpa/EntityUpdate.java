@@ -1,10 +1,8 @@
 package io.quorumlock.spring.reads.jpa;
 
-import java.time.temporal.Temporal;
-import java.util.Calendar;
-import java.util.Date;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import io.quorumlock.spring.reads.jpa.SourceCheck.Finding;
 import org.hibernate.collection.spi.PersistentCollection;
@@ -18,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * The application's callbacks expect an entity that is just like its row. They therefore
  * run again only if the entity has no pending change, and after all of it has been reset.
  * They do not run for the time that the database has set at the session's own write,
- * because they would not run without the lock either.
+ * because they would not run without the lock either. If they cannot run, and a
+ * {@link CallbackCheck} shows that the entity is outdated without them, it cannot be
+ * saved.
  */
 final class EntityUpdate {
 
@@ -35,6 +35,8 @@ final class EntityUpdate {
 	private final @Nullable CallbackEffect effect;
 
 	private boolean callsBack;
+
+	private @Nullable CallbackCheck check;
 
 	EntityUpdate(RefreshContext refresh, LoadedEntity loaded) {
 		this.refresh = refresh;
@@ -57,10 +59,11 @@ final class EntityUpdate {
 		boolean needsCallbacks = this.refresh.shared().callbacks(this.type).afterLoad()
 				&& outdated.stream().anyMatch(this::concernsCallbacks);
 		this.callsBack = needsCallbacks && EntityAttribute.allOf(this.type).stream().noneMatch(this::hasPendingChange);
+		boolean missesCallbacks = needsCallbacks && !this.callsBack && callbacksMayMatter(outdated);
+		this.check = (missesCallbacks && hasChangeOfOtherHolder(outdated)) ? newCheck(outdated) : null;
 		boolean warned = !this.callsBack && leaveOutConflicts(outdated);
-		if (needsCallbacks && !this.callsBack && !warned && callbacksMayMatter(outdated)) {
-			this.refresh.outdated("a " + this.type.getEntityName() + " has a change that has not been flushed, "
-					+ "possibly one of a callback, so its @PostLoad callbacks cannot run again for its new values");
+		if (missesCallbacks && this.check == null && !warned) {
+			warnOfCallbacks();
 		}
 		if (outdated.stream().anyMatch(this::isFromOtherHolder)) {
 			this.refresh.refuseIfLate(this.loaded.key(), this.type.getEntityName());
@@ -77,6 +80,39 @@ final class EntityUpdate {
 		if (this.callsBack) {
 			LoadCallbacks.run(this.refresh.session(), this.loaded.entity(), this.entry);
 		}
+		else if (this.check != null && this.check.isOutdated()) {
+			warnOfCallbacks();
+			refuseWrites();
+		}
+	}
+
+	private boolean hasChangeOfOtherHolder(Set<EntityAttribute> outdated) {
+		List<EntityAttribute> changed = outdated.stream().filter(this::isFromOtherHolder).toList();
+		return !new OwnWrites(this.refresh, this.loaded).excludeFrom(changed).isEmpty();
+	}
+
+	private CallbackCheck newCheck(Set<EntityAttribute> outdated) {
+		Stream<EntityAttribute> attributes = this.loaded.row()
+			.keySet()
+			.stream()
+			.filter((each) -> (outdated.contains(each) || isSetByCallback(each)) && !each.type().isAssociationType()
+					&& !this.loaded.isLocator(each) && !hasPendingChange(each));
+		return new CallbackCheck(this.refresh, this.loaded, attributes.toList());
+	}
+
+	private void warnOfCallbacks() {
+		this.refresh.outdated("a " + this.type.getEntityName() + " has a change that has not been flushed, "
+				+ "possibly one of a callback, so its @PostLoad callbacks cannot run again for its new values");
+	}
+
+	@SuppressWarnings("ReferenceEquality") // Reading the entity again gives it another
+											// entry
+	private void refuseWrites() {
+		String name = this.type.getEntityName();
+		this.refresh.refuse(() -> this.refresh.entry(this.loaded.key()) == this.entry, name, this.entry.getId(),
+				"A " + name + " cannot be saved, because another holder has changed a value from which its @PostLoad "
+						+ "callbacks derive its state. They could not run again, as the entity was changed before the "
+						+ "lock was taken. Change it only in the locked method");
 	}
 
 	private boolean isFromOtherHolder(EntityAttribute attribute) {
@@ -84,9 +120,8 @@ final class EntityUpdate {
 	}
 
 	private boolean concernsCallbacks(EntityAttribute attribute) {
-		Object stored = this.loaded.row().get(attribute);
-		boolean isTime = stored instanceof Temporal || stored instanceof Date || stored instanceof Calendar;
-		return !this.loaded.isLocator(attribute) && !(isTime && this.loaded.isComputed(attribute));
+		return !this.loaded.isLocator(attribute)
+				&& !(this.loaded.isTime(attribute) && this.loaded.isComputed(attribute));
 	}
 
 	private boolean hasPendingChange(EntityAttribute attribute) {
@@ -126,9 +161,9 @@ final class EntityUpdate {
 
 	/** Nothing tells what a callback does to a value in the place of {@code null}. */
 	private boolean callbacksMayMatter(Set<EntityAttribute> outdated) {
-		return LoadCallbacks.hasTransientFields(this.type)
-				|| this.loaded.row().keySet().stream().anyMatch(this::isSetByCallback)
-				|| outdated.stream().anyMatch((each) -> this.loaded.loaded(each) == null);
+		return !this.refresh.shared().callbacks(this.type).fields().isEmpty()
+				|| this.loaded.row().keySet().stream().anyMatch(this::isSetByCallback) || outdated.stream()
+					.anyMatch((each) -> this.loaded.loaded(each) == null || each.root().type().isComponentType());
 	}
 
 	private void checkSourceLater(List<EntityAttribute> taken) {

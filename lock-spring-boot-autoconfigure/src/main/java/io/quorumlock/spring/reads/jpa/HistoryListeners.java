@@ -2,6 +2,7 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -43,9 +44,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the {@link SessionHistory} from Hibernate's events, without changing what they
- * do, except that a {@link SourceCheck} may fail a flush. A collection is whole if
- * Hibernate has loaded it on access, or together with an entity that it has read by its
- * ID. Any other collection may be the part that a query has fetched.
+ * do, except that a {@link SourceCheck} or an {@link OverwriteCheck} may fail a flush. A
+ * collection is whole if Hibernate has loaded it on access, or together with an entity
+ * that it has read by its ID. Any other collection may be the part that a query has
+ * fetched.
  */
 @SuppressWarnings("removal")
 final class HistoryListeners {
@@ -138,7 +140,10 @@ final class HistoryListeners {
 			Optional.ofNullable(entry(event)).ifPresent(SessionHistory.of(session).origins()::loaded);
 		}
 		if (hasCallbacksForRefresh(type, shared)) {
-			Optional.ofNullable(entry(event)).ifPresent(SessionHistory.of(session).effects()::beforeCallbacks);
+			Optional.ofNullable(entry(event))
+				.ifPresent((entry) -> SessionHistory.of(session)
+					.effects()
+					.beforeCallbacks(entry, shared.callbacks(type).fields()));
 		}
 		if (type.hasCollections() && SessionHistory.of(session).isLoading()) {
 			// The getters of the entity may rely on a callback that has not run yet
@@ -177,6 +182,9 @@ final class HistoryListeners {
 		EntityEntry entry = event.getEntityEntry();
 		int[] dirty = event.getDirtyProperties();
 		boolean deleted = entry.getStatus().isDeletedOrGone();
+		if (dirty != null || deleted || entry.getPersister().hasCollections()) {
+			checkForOverwrite(event);
+		}
 		if (dirty == null && !deleted && entry.isExistsInDatabase() && entry.getLockMode() != LockMode.WRITE) {
 			return;
 		}
@@ -216,6 +224,14 @@ final class HistoryListeners {
 		}
 		if (foreignKey) {
 			history.wrote(key, Part.FOREIGN_KEY);
+		}
+	}
+
+	private static void checkForOverwrite(FlushEntityEvent event) {
+		Map<EntityKey, OverwriteCheck> checks = SessionHistory.of(event.getSession()).overwriteChecks();
+		OverwriteCheck check = checks.isEmpty() ? null : checks.get(event.getEntityEntry().getEntityKey());
+		if (check != null) {
+			check.beforeFlush(event);
 		}
 	}
 

@@ -1,11 +1,8 @@
 package io.quorumlock.spring.reads.jpa;
 
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.List;
 
-import jakarta.persistence.Id;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.event.service.spi.EventListenerGroup;
@@ -15,20 +12,20 @@ import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.PostLoadEventListener;
 import org.hibernate.persister.entity.EntityPersister;
 
-import org.springframework.util.ReflectionUtils;
-
 /**
  * What the application runs when Hibernate loads an entity of one type.
  *
  * @param afterLoad whether it has {@code @PostLoad} methods, or listeners for that event
  * @param beforeLoad whether it has listeners that may change the values of a row before
  * the entity gets them
+ * @param fields where the callbacks after a load can keep what they derive
  */
-record LoadCallbacks(boolean afterLoad, boolean beforeLoad) {
+record LoadCallbacks(boolean afterLoad, boolean beforeLoad, TransientFields fields) {
 
 	static LoadCallbacks of(EntityPersister type) {
-		return new LoadCallbacks(HibernateVersions.hasPostLoadMethods(type) || hasListener(type, EventType.POST_LOAD),
-				hasListener(type, EventType.PRE_LOAD));
+		boolean afterLoad = HibernateVersions.hasPostLoadMethods(type) || hasListener(type, EventType.POST_LOAD);
+		return new LoadCallbacks(afterLoad, hasListener(type, EventType.PRE_LOAD),
+				afterLoad ? TransientFields.of(type) : new TransientFields(List.of()));
 	}
 
 	private static <L> boolean hasListener(EntityPersister type, EventType<L> event) {
@@ -50,19 +47,6 @@ record LoadCallbacks(boolean afterLoad, boolean beforeLoad) {
 			.setPersister(entry.getPersister());
 		listeners(entry.getPersister(), EventType.POST_LOAD).fireEventOnEachListener(event,
 				PostLoadEventListener::onPostLoad);
-	}
-
-	/**
-	 * Returns whether a type has fields in which a callback could keep what it derives.
-	 */
-	static boolean hasTransientFields(EntityPersister type) {
-		List<String> mapped = new ArrayList<>(List.of(type.getPropertyNames()));
-		mapped.add(type.getIdentifierPropertyName());
-		List<Field> others = new ArrayList<>();
-		ReflectionUtils.doWithFields(type.getMappedClass(), others::add,
-				(field) -> !Modifier.isStatic(field.getModifiers()) && !field.getName().startsWith("$")
-						&& !field.isAnnotationPresent(Id.class) && !mapped.contains(field.getName()));
-		return !others.isEmpty();
 	}
 
 }

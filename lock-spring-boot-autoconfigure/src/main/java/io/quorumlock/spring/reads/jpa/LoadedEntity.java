@@ -2,8 +2,11 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.sql.Blob;
 import java.sql.Clob;
+import java.time.temporal.Temporal;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Calendar;
+import java.util.Date;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -253,6 +256,11 @@ final class LoadedEntity {
 			.allMatch((each) -> each instanceof Blob || each instanceof Clob);
 	}
 
+	boolean isTime(EntityAttribute attribute) {
+		Object stored = this.row.get(attribute);
+		return stored instanceof Temporal || stored instanceof Date || stored instanceof Calendar;
+	}
+
 	/**
 	 * Returns whether the session's own work explains a difference. That is possible only
 	 * for an attribute that Hibernate does not update, such as a second mapping of a
@@ -342,6 +350,14 @@ final class LoadedEntity {
 
 	boolean differs() {
 		return !this.differences.isEmpty();
+	}
+
+	/** Returns the differences that an update of the whole row would undo. */
+	List<EntityAttribute> updatableDifferences() {
+		return this.differences.stream()
+			.filter((each) -> this.type.getPropertyUpdateability()[each.root().position()] && !isInverse(each)
+					&& !isLocator(each))
+			.toList();
 	}
 
 	/** Returns what an update has to copy. Call this once all entities have reported. */

@@ -186,8 +186,12 @@ record RefreshContext(SessionImplementor session, SessionHistory history, Factor
 	 * read the data again and retry.
 	 */
 	void refuse(BooleanSupplier changed, String name, Object id) {
-		String message = "A change to " + name + " cannot be saved, because the object was outdated when the lock was "
-				+ "taken. Read it again in the locked method";
+		refuse(changed, name, id, "A change to " + name + " cannot be saved, because the object was outdated when the "
+				+ "lock was taken. Read it again in the locked method");
+	}
+
+	/** Does the same with another message. */
+	void refuse(BooleanSupplier changed, String name, Object id, String message) {
 		AtomicBoolean failed = new AtomicBoolean();
 		BooleanSupplier fails = () -> !failed.get() && holds(changed) && !failed.getAndSet(true);
 		// Hibernate does not flush a session that has become empty

@@ -1,0 +1,123 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.stream.IntStream;
+
+import jakarta.persistence.OptimisticLockException;
+import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.event.spi.FlushEntityEvent;
+import org.hibernate.persister.collection.CollectionPersister;
+import org.hibernate.persister.entity.EntityPersister;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a locked call from undoing the update of another holder with one of the
+ * {@link SkippedEntities}. When the call writes that entity, it has chosen its tenant, so
+ * the rows can be compared then. It is too late to take a change over, because the method
+ * has already used the former values.
+ */
+final class OverwriteCheck {
+
+	private final RefreshContext refresh;
+
+	private final EntityEntry entry;
+
+	/** What others have changed, or {@code null} until the row has been found. */
+	private @Nullable List<EntityAttribute> changed;
+
+	/** Whether each collection that has been compared was outdated. */
+	private final IdentityHashMap<Object, Boolean> collections = new IdentityHashMap<>(0);
+
+	OverwriteCheck(RefreshContext refresh, EntityEntry entry) {
+		this.refresh = refresh;
+		this.entry = entry;
+	}
+
+	/** Returns whether the check belongs to the same call as another refresh. */
+	@SuppressWarnings("ReferenceEquality")
+	boolean continuesIn(RefreshContext later, EntityEntry present) {
+		return later.findings() == this.refresh.findings() && present == this.entry;
+	}
+
+	/** Fails the flush if it would overwrite anything that the session has not seen. */
+	@SuppressWarnings("ReferenceEquality")
+	void beforeFlush(FlushEntityEvent event) {
+		if (event.getEntityEntry() != this.entry || !this.refresh.findings().isPostponed(this.entry.getEntityKey())
+				|| !this.refresh.findings().isWriting()) {
+			return;
+		}
+		if (this.refresh.holds(() -> overwritesRow(event) || overwritesCollection(event.getEntity()))) {
+			throw new OptimisticLockException("The transaction cannot write, because it would undo a change that "
+					+ "another holder has made to a " + this.entry.getEntityName()
+					+ ". That entity could not be refreshed, as its tenant had not been chosen when the lock was "
+					+ "taken. " + SourceCheck.REMEDY);
+		}
+	}
+
+	private boolean overwritesRow(FlushEntityEvent event) {
+		EntityPersister type = this.entry.getPersister();
+		boolean deleted = this.entry.getStatus().isDeletedOrGone();
+		int[] dirty = event.getDirtyProperties();
+		if (type.isVersioned() || (dirty == null && !deleted)) {
+			return false;
+		}
+		if (this.changed == null && isWithinReach()) {
+			this.changed = compare(new LoadedEntity(this.refresh, event.getEntity(), this.entry));
+		}
+		return this.changed != null && this.changed.stream()
+			.anyMatch((each) -> deleted || dirty == null || HibernateVersions.updatesWholeRows(type)
+					|| IntStream.of(dirty).anyMatch((position) -> position == each.root().position()));
+	}
+
+	private @Nullable List<EntityAttribute> compare(LoadedEntity entity) {
+		if (!new EntityQuery(this.refresh, this.entry.getPersister()).compareIfFound(entity)) {
+			return null;
+		}
+		List<EntityAttribute> differences = new ArrayList<>(entity.updatableDifferences());
+		// Hibernate loads a foreign key as null if a restriction hides its target
+		differences.removeIf((each) -> each.type().isEntityType() && entity.loaded(each) == null
+				&& !EntityQuery.finds(this.refresh, this.refresh.values(false).keyOf(entity.row().get(each))));
+		return new OwnWrites(this.refresh, entity).excludeFrom(differences);
+	}
+
+	private boolean overwritesCollection(Object entity) {
+		EntityPersister type = this.entry.getPersister();
+		Object[] loaded = this.entry.getLoadedState();
+		if (loaded == null || !type.hasCollections() || type.isVersioned()) {
+			return false;
+		}
+		Object[] current = type.getValues(entity);
+		return EntityAttribute.allOf(type)
+			.stream()
+			.anyMatch((each) -> each.in(loaded) instanceof PersistentCollection<?> collection
+					&& collection.wasInitialized() && (collection.isDirty() || each.in(current) != collection)
+					&& isOutdated(collection));
+	}
+
+	private boolean isOutdated(PersistentCollection<?> collection) {
+		CollectionPersister role = this.refresh.history().role(collection);
+		if (role == null || !CollectionElements.savesEdits(role)) {
+			return false;
+		}
+		if (!this.collections.containsKey(collection) && isWithinReach()) {
+			LoadedCollection loaded = new LoadedCollection(this.refresh, collection, role, this.entry.getEntityKey());
+			this.collections.put(collection,
+					new CollectionQuery(this.refresh, role, loaded.baseline().filters()).isKnownToDiffer(loaded));
+		}
+		return this.collections.getOrDefault(collection, false);
+	}
+
+	private boolean isWithinReach() {
+		SessionHistory history = this.refresh.history();
+		if (!history.knowsOrigins() || !history.origins().isForeign(this.entry)) {
+			return true;
+		}
+		// The method may have chosen its tenant since the last question
+		history.forgetConnection();
+		return !history.origins().isForeign(this.entry);
+	}
+
+}
