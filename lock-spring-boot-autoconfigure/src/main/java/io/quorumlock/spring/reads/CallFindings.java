@@ -117,7 +117,7 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 
 	@Override
 	public void outdated(String reason, String remedy) {
-		if (!this.refreshed) {
+		if (isFirstRefresh()) {
 			warnOfOutdatedData(reason, remedy);
 		}
 	}
@@ -133,7 +133,7 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	}
 
 	private void addWarning(List<Runnable> target, BooleanSupplier condition, String reason, String remedy) {
-		if (!this.refreshed) {
+		if (isFirstRefresh()) {
 			// The commit may come after a block has returned, whose place is then
 			// unknown
 			String unused = this.name.get();
@@ -143,6 +143,11 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 				}
 			});
 		}
+	}
+
+	/** A later refresh is still the first one for the items that are waiting. */
+	private boolean isFirstRefresh() {
+		return !this.refreshed || !this.waiting.isEmpty();
 	}
 
 	private void warnOfOutdatedData(String reason, String remedy) {
@@ -174,7 +179,7 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	}
 
 	@Override
-	public boolean isWriting() {
+	public boolean isRunning() {
 		return TransactionSynchronizationManager.isSynchronizationActive() && !TransactionSynchronizationManager
 			.isCurrentTransactionReadOnly() && TransactionSynchronizationManager.getSynchronizations()
 				.stream()

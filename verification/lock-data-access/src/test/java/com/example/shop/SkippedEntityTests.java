@@ -4,6 +4,8 @@ import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.quorumlock.testkit.PostgresDatabase;
 import jakarta.persistence.CollectionTable;
@@ -44,6 +46,8 @@ class SkippedEntityTests {
 			end $$;
 			create trigger touch before update on wallet for each row execute function touch();
 			""";
+
+	private static final String NOBODY = "delete from wallet where false";
 
 	private static Shop start(String script) {
 		PostgresDatabase database = PostgresDatabase.create();
@@ -101,17 +105,79 @@ class SkippedEntityTests {
 		@EnumSource(names = { "TRANSACTION", "NO_TRANSACTION" })
 		void updateOfAnotherHolderIsNotOverwritten(Call call) {
 			assertRefusedWith("107:null:{5}", () -> {
-				read(Wallet.class);
-				otherHolder("update wallet set balance = 107 where id = 1");
-				locked(call, () -> transaction(() -> find(Wallet.class, 1).balance += 10));
+				Wallet wallet = read(Wallet.class);
+				otherHolder("update wallet set balance = 107");
+				locked(call, () -> transaction(() -> wallet.balance += 10));
 			});
+		}
+
+		@ParameterizedTest
+		@EnumSource(names = { "TRANSACTION", "NO_TRANSACTION" })
+		void entityThatTheMethodLooksUpIsRefreshed(Call call) {
+			for (Supplier<Wallet> lookUp : List.<Supplier<Wallet>>of(() -> find(Wallet.class, 1),
+					() -> query("from Wallet where id = 1", Wallet.class).get(0))) {
+				Function<String, Outcome> deposit = (otherHolder) -> run(true, () -> {
+					Wallet wallet = read(Wallet.class);
+					transaction(() -> Hibernate.initialize(wallet.coins));
+					otherHolder(otherHolder.split(";"));
+					locked(call, () -> transaction(() -> {
+						lookUp.get().balance += 10;
+						wallet.coins.add(9);
+					}));
+				});
+				Outcome alone = deposit.apply(NOBODY);
+				assertThat(alone.rows()).startsWith("110:null:{5,9}");
+				assertThat(alone.warnings()).isEmpty();
+				assertThat(deposit.apply("update wallet set balance = 107; insert into coins values (1, 7)").rows())
+					.startsWith("117:null:{5,7,9}");
+			}
+		}
+
+		@Test
+		void transferInTwoTransactionsSeesBothUpdates() {
+			Outcome outcome = run(true, () -> {
+				transaction(() -> query("from Wallet", Wallet.class));
+				otherHolder("update wallet set balance = 107");
+				locked(Call.NO_TRANSACTION, () -> {
+					transaction(() -> find(Wallet.class, 1).balance -= 10);
+					transaction(() -> find(Wallet.class, 2).balance += 10);
+				});
+			});
+			assertThat(outcome.rows()).containsExactly("97:null:{5}", "117:null:{}");
+		}
+
+		@Test
+		void valueThatWasReadBeforeTheLookupOfAnotherEntityIsNotWritten() {
+			assertRefusedWith("107:null:{5}", () -> {
+				transaction(() -> query("from Wallet", Wallet.class));
+				Wallet wallet = find(Wallet.class, 1);
+				otherHolder("update wallet set balance = 107");
+				locked(() -> transaction(() -> wallet.balance += find(Wallet.class, 2).balance));
+			});
+		}
+
+		@Test
+		void changeBeforeTheLookupIsNotWritten() {
+			assertRefusedWith("107:null:{5}", race("update wallet set balance = 107", (wallet) -> {
+				wallet.balance += 10;
+				find(Wallet.class, 1);
+			}));
+		}
+
+		@Test
+		void fetchedCollectionThatALookupCannotRefreshIsWarnedOf() {
+			assertThat(run(true, () -> {
+				transaction(() -> query("from Wallet w join fetch w.coins", Wallet.class));
+				otherHolder("insert into coins values (1, 7)");
+				locked(() -> transaction(() -> see(find(Wallet.class, 1).coins)));
+			}).warnings()).singleElement().asString().contains("coins differs from its rows");
 		}
 
 		@Test
 		void otherColumnIsNotOverwrittenByAnEarlyFlush() {
 			assertRefusedWith("100:rival:{5}", race("update wallet set note = 'rival'", (wallet) -> {
 				wallet.balance += 10;
-				query("from Wallet", Wallet.class);
+				this.entities.flush();
 			}));
 		}
 
@@ -130,9 +196,10 @@ class SkippedEntityTests {
 		@Test
 		void updateAfterAnOwnWriteIsNotOverwrittenEither() {
 			assertRefusedWith("107:own:{5}", () -> {
-				transaction(() -> find(Wallet.class, 1).note = "own");
+				Wallet wallet = read(Wallet.class);
+				transaction(() -> wallet.note = "own");
 				otherHolder("update wallet set balance = 107");
-				locked(Call.NO_TRANSACTION, () -> transaction(() -> find(Wallet.class, 1).note = "again"));
+				locked(Call.NO_TRANSACTION, () -> transaction(() -> wallet.note = "again"));
 			});
 		}
 
@@ -158,21 +225,22 @@ class SkippedEntityTests {
 		@Test
 		void triggerAndTransformerAreNoRivals() {
 			assertPassesWith(List.of("130:null:{5,9}", "100:null:{}"), () -> {
-				transaction(() -> find(Wallet.class, 1).code = "lower");
+				Wallet wallet = read(Wallet.class);
+				transaction(() -> wallet.code = "lower");
 				locked(Call.NO_TRANSACTION, () -> {
-					transaction(() -> find(Wallet.class, 1).balance += 10);
-					transaction(() -> find(Wallet.class, 1).balance += 10);
+					transaction(() -> wallet.balance += 10);
+					transaction(() -> wallet.balance += 10);
 				});
 				locked(Call.TRANSACTION, () -> transaction(() -> {
-					find(Wallet.class, 1).balance += 10;
-					find(Wallet.class, 1).coins.add(9);
+					wallet.balance += 10;
+					wallet.coins.add(9);
 				}));
 			});
 		}
 
 		@Test
 		void ownUpdatePastThePersistenceContextIsNoRival() {
-			assertPassesWith(List.of("110:null:{5}", "100:null:{}"), race("reset app.none", (wallet) -> {
+			assertPassesWith(List.of("110:null:{5}", "100:null:{}"), race(NOBODY, (wallet) -> {
 				this.shop.jdbc().update("update wallet set balance = balance + 10 where id = 1");
 				wallet.balance += 10;
 			}));

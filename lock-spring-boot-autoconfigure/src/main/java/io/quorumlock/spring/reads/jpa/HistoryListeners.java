@@ -2,7 +2,6 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -26,6 +25,7 @@ import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
 import org.hibernate.event.spi.AbstractCollectionEvent;
+import org.hibernate.event.spi.AutoFlushEvent;
 import org.hibernate.event.spi.ClearEvent;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.FlushEntityEvent;
@@ -44,10 +44,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records the {@link SessionHistory} from Hibernate's events, without changing what they
- * do, except that a {@link SourceCheck} or an {@link OverwriteCheck} may fail a flush. A
- * collection is whole if Hibernate has loaded it on access, or together with an entity
- * that it has read by its ID. Any other collection may be the part that a query has
- * fetched.
+ * do, except for a {@link SourceCheck} and for {@link PostponedEntities}. A collection is
+ * whole if Hibernate has loaded it on access, or together with an entity that it has read
+ * by its ID. Any other collection may be the part that a query has fetched.
  */
 @SuppressWarnings("removal")
 final class HistoryListeners {
@@ -63,8 +62,7 @@ final class HistoryListeners {
 		if (!shared.beginRecording()) {
 			return;
 		}
-		GuardedListener.prepend(events, EventType.LOAD,
-				(LoadEvent event) -> SessionHistory.of(event.getSession()).beginLoad(event));
+		GuardedListener.prepend(events, EventType.LOAD, HistoryListeners::loading);
 		GuardedListener.append(events, EventType.LOAD,
 				(LoadEvent event) -> SessionHistory.of(event.getSession()).endLoad(event));
 		GuardedListener.prepend(events, EventType.INIT_COLLECTION, HistoryListeners::initializing);
@@ -75,6 +73,9 @@ final class HistoryListeners {
 				(RefreshEvent event) -> SessionHistory.of(event.getSession()).endLoad(event));
 		GuardedListener.prepend(events, EventType.POST_LOAD, (PostLoadEvent event) -> loaded(event, shared));
 		GuardedListener.append(events, EventType.POST_LOAD, (PostLoadEvent event) -> calledBack(event, shared));
+		GuardedListener.prepend(events, EventType.AUTO_FLUSH,
+				(AutoFlushEvent event) -> SessionHistory.of(event.getSession())
+					.ifPostponed((entities) -> entities.beforeQuery(event.getQuerySpaces())));
 		GuardedListener.append(events, EventType.MERGE, HistoryListeners::merged);
 		GuardedListener.append(events, EventType.FLUSH_ENTITY, (FlushEntityEvent event) -> flushed(event, shared));
 		GuardedListener.append(events, EventType.PRE_COLLECTION_RECREATE,
@@ -85,6 +86,12 @@ final class HistoryListeners {
 				(AbstractCollectionEvent event) -> written(event, true, false));
 		GuardedListener.append(events, EventType.CLEAR,
 				(ClearEvent event) -> SessionHistory.of(event.getSession()).clear());
+	}
+
+	private static void loading(LoadEvent event) {
+		SessionHistory history = SessionHistory.of(event.getSession());
+		history.ifPostponed((entities) -> entities.beforeLoad(event));
+		history.beginLoad(event);
 	}
 
 	private static void initializing(InitializeCollectionEvent event) {
@@ -183,7 +190,7 @@ final class HistoryListeners {
 		int[] dirty = event.getDirtyProperties();
 		boolean deleted = entry.getStatus().isDeletedOrGone();
 		if (dirty != null || deleted || entry.getPersister().hasCollections()) {
-			checkForOverwrite(event);
+			SessionHistory.of(event.getSession()).ifPostponed((entities) -> entities.beforeFlush(event));
 		}
 		if (dirty == null && !deleted && entry.isExistsInDatabase() && entry.getLockMode() != LockMode.WRITE) {
 			return;
@@ -224,14 +231,6 @@ final class HistoryListeners {
 		}
 		if (foreignKey) {
 			history.wrote(key, Part.FOREIGN_KEY);
-		}
-	}
-
-	private static void checkForOverwrite(FlushEntityEvent event) {
-		Map<EntityKey, OverwriteCheck> checks = SessionHistory.of(event.getSession()).overwriteChecks();
-		OverwriteCheck check = checks.isEmpty() ? null : checks.get(event.getEntityEntry().getEntityKey());
-		if (check != null) {
-			check.beforeFlush(event);
 		}
 	}
 

@@ -13,11 +13,14 @@ import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+
 /**
  * Keeps a locked call from undoing the update of another holder with one of the
  * {@link SkippedEntities}. When the call writes that entity, it has chosen its tenant, so
- * the rows can be compared then. It is too late to take a change over, because the method
- * has already used the former values.
+ * the rows can be compared then. A change counts even if a later refresh has taken it
+ * over, because the method may have used the former value, unless it has looked the
+ * entity up since then.
  */
 final class OverwriteCheck {
 
@@ -36,6 +39,41 @@ final class OverwriteCheck {
 		this.entry = entry;
 	}
 
+	RefreshContext refresh() {
+		return this.refresh;
+	}
+
+	String[] tables() {
+		return this.entry.getPersister().getPropertySpaces();
+	}
+
+	/** Returns whether a transaction of the call is under way, and has the entity. */
+	@SuppressWarnings("ReferenceEquality") // Reading an entity again gives it another
+											// entry
+	boolean isRunning() {
+		return this.refresh.entry(this.entry.getEntityKey()) == this.entry && this.refresh.findings().isRunning();
+	}
+
+	/**
+	 * Notes what others have changed in an entity that has been compared with its row.
+	 */
+	void compared(LoadedEntity entity) {
+		List<EntityAttribute> differences = new ArrayList<>(entity.updatableDifferences());
+		// Hibernate loads a foreign key as null if a restriction hides its target
+		differences.removeIf((each) -> each.type().isEntityType() && entity.loaded(each) == null
+				&& !EntityQuery.finds(this.refresh, this.refresh.values(false).keyOf(entity.row().get(each))));
+		if (this.changed == null || this.changed.isEmpty()) {
+			this.changed = new OwnWrites(this.refresh, entity).excludeFrom(differences);
+		}
+	}
+
+	/** From now on, only a change that has not been taken over counts. */
+	void lookedUp() {
+		if (this.changed != null && !this.changed.isEmpty()) {
+			this.changed = null;
+		}
+	}
+
 	/** Returns whether the check belongs to the same call as another refresh. */
 	@SuppressWarnings("ReferenceEquality")
 	boolean continuesIn(RefreshContext later, EntityEntry present) {
@@ -43,17 +81,16 @@ final class OverwriteCheck {
 	}
 
 	/** Fails the flush if it would overwrite anything that the session has not seen. */
-	@SuppressWarnings("ReferenceEquality")
 	void beforeFlush(FlushEntityEvent event) {
-		if (event.getEntityEntry() != this.entry || !this.refresh.findings().isPostponed(this.entry.getEntityKey())
-				|| !this.refresh.findings().isWriting()) {
+		// Hibernate keeps no record of the row of a read-only entity
+		if (this.entry.getLoadedState() == null || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
 			return;
 		}
 		if (this.refresh.holds(() -> overwritesRow(event) || overwritesCollection(event.getEntity()))) {
 			throw new OptimisticLockException("The transaction cannot write, because it would undo a change that "
 					+ "another holder has made to a " + this.entry.getEntityName()
-					+ ". That entity could not be refreshed, as its tenant had not been chosen when the lock was "
-					+ "taken. " + SourceCheck.REMEDY);
+					+ ". That entity could not be refreshed when the lock was taken, as its tenant had not been chosen yet. "
+					+ "Look it up again in the locked method, or choose the tenant in a TransactionExecutionListener");
 		}
 	}
 
@@ -65,22 +102,14 @@ final class OverwriteCheck {
 			return false;
 		}
 		if (this.changed == null && isWithinReach()) {
-			this.changed = compare(new LoadedEntity(this.refresh, event.getEntity(), this.entry));
+			LoadedEntity entity = new LoadedEntity(this.refresh, event.getEntity(), this.entry);
+			if (new EntityQuery(this.refresh, type).compareIfFound(entity)) {
+				compared(entity);
+			}
 		}
 		return this.changed != null && this.changed.stream()
 			.anyMatch((each) -> deleted || dirty == null || HibernateVersions.updatesWholeRows(type)
 					|| IntStream.of(dirty).anyMatch((position) -> position == each.root().position()));
-	}
-
-	private @Nullable List<EntityAttribute> compare(LoadedEntity entity) {
-		if (!new EntityQuery(this.refresh, this.entry.getPersister()).compareIfFound(entity)) {
-			return null;
-		}
-		List<EntityAttribute> differences = new ArrayList<>(entity.updatableDifferences());
-		// Hibernate loads a foreign key as null if a restriction hides its target
-		differences.removeIf((each) -> each.type().isEntityType() && entity.loaded(each) == null
-				&& !EntityQuery.finds(this.refresh, this.refresh.values(false).keyOf(entity.row().get(each))));
-		return new OwnWrites(this.refresh, entity).excludeFrom(differences);
 	}
 
 	private boolean overwritesCollection(Object entity) {

@@ -23,8 +23,8 @@ public final class RefreshRuntimeHints implements RuntimeHintsRegistrar {
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		Stream
-			.of("Load", "InitializeCollection", "Refresh", "PostLoad", "Merge", "FlushEntity", "PreCollectionRecreate",
-					"PreCollectionUpdate", "PreCollectionRemove", "Clear")
+			.of("Load", "InitializeCollection", "Refresh", "PostLoad", "Merge", "AutoFlush", "FlushEntity",
+					"PreCollectionRecreate", "PreCollectionUpdate", "PreCollectionRemove", "Clear")
 			.map((event) -> "org.hibernate.event.spi." + event + "EventListener")
 			.filter((name) -> ClassUtils.isPresent(name, classLoader))
 			.map((name) -> ClassUtils.resolveClassName(name, classLoader))

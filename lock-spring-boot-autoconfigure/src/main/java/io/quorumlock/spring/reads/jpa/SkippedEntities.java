@@ -3,6 +3,7 @@ package io.quorumlock.spring.reads.jpa;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 import io.quorumlock.spring.reads.SessionCache;
@@ -11,9 +12,9 @@ import org.hibernate.engine.spi.EntityKey;
 
 /**
  * The entities that a refresh leaves alone, because they come from another tenant or are
- * out of its sight. A later transaction of the locked call can still refresh them. The
- * call is warned if it may have used them without that, and an {@link OverwriteCheck}
- * guards its writes.
+ * out of its sight. A later transaction of the locked call can still refresh them, and so
+ * can {@link PostponedEntities}. The call is warned if it may have used them without
+ * that.
  */
 final class SkippedEntities {
 
@@ -51,23 +52,18 @@ final class SkippedEntities {
 		Map<EntityKey, Boolean> skipped = new HashMap<>();
 		this.entities.forEach((key, each) -> skipped.put(key, each.otherDatabase()));
 		findings.postponeSome(all, skipped);
-		skipped.keySet().stream().filter(findings::isPostponed).forEach(this::checkBeforeWrite);
+		skipped.keySet()
+			.stream()
+			.filter(findings::isPostponed)
+			.map(this.refresh::entry)
+			.filter(Objects::nonNull)
+			.forEach((entry) -> this.refresh.history().postponed().add(this.refresh, entry));
 		for (String name : skipped.keySet().stream().map(EntityKey::getEntityName).distinct().toList()) {
 			findings.outdatedIfRead(() -> this.refresh.holds(() -> mayHaveUsed(name)),
 					"a " + name
 							+ " was not refreshed. It comes from another tenant or server than the one that was chosen "
 							+ "when the lock was taken, or row-level security hides its row",
 					SourceCheck.REMEDY);
-		}
-	}
-
-	private void checkBeforeWrite(EntityKey key) {
-		EntityEntry entry = this.refresh.entry(key);
-		if (entry != null) {
-			this.refresh.history()
-				.overwriteChecks()
-				.compute(key, (same, known) -> (known != null && known.continuesIn(this.refresh, entry)) ? known
-						: new OverwriteCheck(this.refresh, entry));
 		}
 	}
 

@@ -91,6 +91,16 @@ class GeneratedProgramTests {
 	}
 
 	@Test
+	void methodThatSetsTheSearchPathKeepsItsProtection() {
+		check(Setting.SEARCH_PATH_IN_METHOD, Generator::raceOfTenant, PROGRAMS_OF_SETTING);
+	}
+
+	@Test
+	void methodThatChoosesTheTenantOfAPolicyKeepsItsProtection() {
+		check(Setting.POLICY_IN_METHOD, Generator::raceOfTenant, PROGRAMS_OF_SETTING);
+	}
+
+	@Test
 	void routedTenantsMayHaveASchemaEach() {
 		check(Setting.ROUTED_SCHEMAS, Generator::ofTenants, PROGRAMS_OF_SETTING);
 	}

@@ -72,6 +72,14 @@ final class Generator {
 		return new Generator(site, seed, (topic) -> true).ofTenants();
 	}
 
+	/**
+	 * Returns a race within one tenant, in which the locked method looks its entities up
+	 * again.
+	 */
+	static Program raceOfTenant(Site site, long seed) {
+		return new Generator(site, new Generator(site, seed, (topic) -> true).choose.ofTenant(0)).raceOfTenant();
+	}
+
 	/** Returns a quiet request of which some work goes to a replica. */
 	static Program withReplica(Site site, long seed) {
 		return new Generator(site, seed, (topic) -> true).withReplica();
@@ -174,6 +182,26 @@ final class Generator {
 			steps.add(choosing("as tenant " + tenant, tenant, work).asNeededByBody());
 		}
 		return new Program(this.site, this.choose.topic(), false, List.of(caller(false, steps)));
+	}
+
+	/** Nobody deletes, because a policy makes a deleted row look like a hidden one. */
+	private Program raceOfTenant() {
+		String tenant = Site.TENANTS.get(0);
+		Changes changes = new Changes(this.choose, true, false);
+		List<Step> before = new ArrayList<>(List.of(this.reads.at(this.choose.focus())));
+		before.addAll(some(3, this.reads::any));
+		before.addAll(some(1, changes::any));
+		List<Step> others = some(2, changes::any);
+		others.add(changes.any());
+		List<Step> work = new ArrayList<>(List.of(this.reads.wholeTopic().asEssential()));
+		work.addAll(some(2, changes::any));
+		Step method = transaction(Call.TRANSACTION, work).asEssential();
+		Call call = this.choose.oneIn(2) ? Call.TRANSACTION : Call.NO_TRANSACTION;
+		List<Step> steps = List.of(transaction(Call.TRANSACTION, before).asEssential(),
+				Step.block(Program.OTHER_HOLDER, Run::executeElsewhere, others).asEssential(),
+				locked(call, 1, List.of(method)).asEssential());
+		return new Program(this.site, this.choose.topic(), true,
+				List.of(choosing("as tenant " + tenant, tenant, List.of(caller(false, steps))).asEssential()));
 	}
 
 	/**

@@ -109,9 +109,10 @@ final class Run {
 	void executeElsewhere(List<Step> steps) {
 		this.beforeOtherHolder = false;
 		Run other = new Run(this.program, false, Prices.ignored());
+		String choice = this.site.choice();
 		this.shop.elsewhere(() -> {
 			try {
-				other.inTransaction(() -> other.execute(steps));
+				this.site.with(choice, () -> other.inTransaction(() -> other.execute(steps)));
 			}
 			catch (RuntimeException ex) {
 				this.shop.see("The other holder has rolled back");
@@ -120,7 +121,10 @@ final class Run {
 		// The persistence context still returns the same objects, unless they are deleted
 		this.variables.clear();
 		this.kept.keySet().removeIf((slot) -> !this.locking || !slot.attribute().isCollection());
-		if (!this.locking) {
+		if (!this.locking && this.site.setting().choosesTenantInMethod()) {
+			inTransaction(this::loadAfresh);
+		}
+		else if (!this.locking) {
 			loadAfresh();
 		}
 	}

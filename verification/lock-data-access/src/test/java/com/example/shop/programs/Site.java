@@ -254,6 +254,10 @@ final class Site implements AutoCloseable {
 		return this.shop;
 	}
 
+	String choice() {
+		return this.choice.get();
+	}
+
 	/** Runs work for a tenant, or while some of the work goes to the replica. */
 	void with(String choice, Runnable work) {
 		this.choice.set(choice);

@@ -64,7 +64,7 @@ record Verdict(Program program, List<String> faults, boolean completed) {
 			new Run(program, true, prices).toEnd();
 			boolean mayWarn = mayWarn(program, actual, prices);
 			boolean mayDiffer = program.race()
-					? (actual.isRefused() || (mayWarn && !warnings.isEmpty())
+					? (actual.isRefused() || (mayWarn && warnings.stream().anyMatch(Verdict::excusesDifference))
 							|| differsThroughOwnWork(program, differences))
 					: (prices.allowDifference() || isRefusedAfterReplica(program));
 			faults.addAll(mayDiffer ? List.of() : differences);
@@ -96,6 +96,11 @@ record Verdict(Program program, List<String> faults, boolean completed) {
 			case SEARCH_PATH_IN_METHOD, POLICY_IN_METHOD -> true;
 			default -> prices.allowWarning() && warnsOnlyOf("Account.postings", actual);
 		};
+	}
+
+	/** The warnings of callbacks and of tenants come with a refusal or with a refresh. */
+	private static boolean excusesDifference(String warning) {
+		return Stream.of("@PostLoad", "tenant").noneMatch(warning::contains);
 	}
 
 	private static boolean warnsOnlyOf(String subject, Outcome outcome) {

@@ -1,0 +1,98 @@
+package io.quorumlock.spring.reads.jpa;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+
+import org.hibernate.engine.spi.EntityEntry;
+import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.event.spi.FlushEntityEvent;
+import org.hibernate.event.spi.LoadEvent;
+import org.hibernate.persister.entity.EntityPersister;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows the {@link SkippedEntities} of a session through the locked call. A method that
+ * looks such an entity up, or queries its table, has chosen its tenant by then. So the
+ * refresh is tried again at that point, once in each transaction. An
+ * {@link OverwriteCheck} covers the objects that the method has from its caller.
+ */
+final class PostponedEntities {
+
+	private final SessionImplementor session;
+
+	private final Map<EntityKey, OverwriteCheck> checks = new HashMap<>();
+
+	private boolean triedAgain;
+
+	PostponedEntities(SessionImplementor session) {
+		this.session = session;
+	}
+
+	/** Notes an entity that a refresh has skipped. */
+	void add(RefreshContext refresh, EntityEntry entry) {
+		OverwriteCheck known = this.checks.get(entry.getEntityKey());
+		if (known == null || !known.continuesIn(refresh, entry)) {
+			this.checks.put(entry.getEntityKey(), new OverwriteCheck(refresh, entry));
+		}
+		this.triedAgain &= refresh.findings().isRunning();
+	}
+
+	/** Notes an entity that a refresh has compared, before it takes anything over. */
+	void compared(LoadedEntity entity) {
+		OverwriteCheck check = running(entity.key());
+		if (check != null) {
+			check.compared(entity);
+		}
+		else {
+			// The refresh has come before the method's code in this transaction
+			this.checks.remove(entity.key());
+		}
+	}
+
+	void beforeLoad(LoadEvent event) {
+		if (event.isAssociationFetch()) {
+			return;
+		}
+		EntityPersister type = this.session.getFactory()
+			.getMappingMetamodel()
+			.findEntityDescriptor(event.getEntityClassName());
+		// Hibernate itself refuses an ID of another class
+		if (type != null && type.getIdentifierType().getReturnedClass().isInstance(event.getEntityId())) {
+			lookUp(Stream.ofNullable(this.checks.get(this.session.generateEntityKey(event.getEntityId(), type))));
+		}
+	}
+
+	void beforeQuery(Set<String> tables) {
+		lookUp(this.checks.values().stream().filter((each) -> Stream.of(each.tables()).anyMatch(tables::contains)));
+	}
+
+	private void lookUp(Stream<OverwriteCheck> candidates) {
+		List<OverwriteCheck> wanted = candidates.filter(OverwriteCheck::isRunning).toList();
+		if (wanted.isEmpty() || !new HibernateContext(this.session).isAtRest()) {
+			return;
+		}
+		if (!this.triedAgain) {
+			this.triedAgain = true;
+			RefreshContext first = wanted.get(0).refresh();
+			new HibernateContext(this.session, first.findings()::isPostponed).refresh(first.rows(), first.findings());
+		}
+		wanted.forEach(OverwriteCheck::lookedUp);
+	}
+
+	void beforeFlush(FlushEntityEvent event) {
+		OverwriteCheck check = running(event.getEntityEntry().getEntityKey());
+		if (check != null) {
+			check.beforeFlush(event);
+		}
+	}
+
+	private @Nullable OverwriteCheck running(EntityKey key) {
+		OverwriteCheck check = this.checks.get(key);
+		return (check != null && check.isRunning()) ? check : null;
+	}
+
+}
