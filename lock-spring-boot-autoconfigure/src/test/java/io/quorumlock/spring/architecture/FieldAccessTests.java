@@ -22,7 +22,7 @@ class FieldAccessTests {
 			.doNotHaveSimpleName("ForeignField")
 			// They read objects of the application, and expect no particular field
 			.and()
-			.haveNameNotMatching(".*\\.(KeyFormatter|ObjectTrees|RoundCall|TransientFields)(\\$.*)?")
+			.haveNameNotMatching(".*\\.(KeyFormatter|ObjectTrees|RoundCall|TransientValue)(\\$.*)?")
 			.should()
 			.accessTargetWhere(DescribedPredicate.describe("a field is accessed by reflection",
 					(access) -> access.getTarget().getFullName().matches(FIELD_ACCESS)))

@@ -3,7 +3,6 @@ package com.example.shop;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntSupplier;
 
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -15,6 +14,9 @@ import jakarta.persistence.PostUpdate;
 import jakarta.persistence.PreUpdate;
 import jakarta.persistence.Table;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.util.StringUtils;
@@ -28,7 +30,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class CallbackTests extends OwnShopCase {
 
 	CallbackTests() {
-		super(onPostgres(Patient.class, Order.class, Logged.class, Numbered.class, Tagged.class, Aggregate.class),
+		super(onPostgres(Patient.class, Order.class, Logged.class, Numbered.class, Tagged.class, Aggregate.class,
+				Drafted.class),
 				"create table file (id bigint primary key, text text, note text, count int, stamp timestamp, qty int)",
 				"""
 						create function stamp() returns trigger language plpgsql
@@ -98,42 +101,30 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
-	void entityWithAPendingChangeGetsTheColumnsWithoutItsCallbacks() {
+	void pendingChangeIsSetAsideWhileTheCallbacksRun() {
 		assertThat(assertRefreshed(() -> {
-			Patient patient = find(Patient.class, 1);
-			patient.note = "called";
-			otherHolder("update file set count = 5");
-			locked(() -> see(patient.loads + patient.text + patient.count++));
-		})).containsExactly("1Abc5");
-		assertThat(rows(allRows())).containsExactly("Bcd:called:6");
+			Order order = find(Order.class, 1);
+			order.text = "paid";
+			otherHolder("update file set qty = 0, note = 'rival'");
+			locked(() -> see(order.savedText + ":" + order.available));
+		})).containsExactly("Bcd:false");
+		assertThat(rows(allRows())).containsExactly("paid:rival:1");
 	}
 
 	@Test
-	void outdatedObjectOfACallbackIsNotWrittenBack() {
-		assertRefusedWith("Bcd,rival:null:0", () -> {
-			Tagged tagged = find(Tagged.class, 1);
-			tagged.note = "called";
-			otherHolder("update file set text = 'Bcd,rival'");
-			locked(() -> tagged.tags.add("own"));
-		});
-	}
-
-	@Test
-	void remedyForAnOutdatedObjectLetsBothUpdatesCount() {
+	void objectOfACallbackIsDerivedAgainDespiteAPendingChange() {
 		assertRefreshed(() -> {
 			Tagged tagged = find(Tagged.class, 1);
-			otherHolder("update file set text = 'Bcd,rival'");
-			locked(() -> {
-				tagged.note = "called";
-				tagged.tags.add("own");
-			});
+			tagged.note = "called";
+			otherHolder("update file set text = 'rival'");
+			locked(() -> tagged.tags.add("own"));
 		});
-		assertThat(rows(allRows())).containsExactly("Bcd,rival,own:called:0");
+		assertThat(rows(allRows())).containsExactly("rival,own:called:0");
 	}
 
 	@Test
 	void changeThatUndoesAnOwnWriteIsNotOverwritten() {
-		assertRefusedWith("Bcd:first:0", () -> {
+		assertRefreshed(() -> {
 			Tagged tagged = find(Tagged.class, 1);
 			transaction(() -> {
 				tagged.note = "first";
@@ -143,10 +134,36 @@ class CallbackTests extends OwnShopCase {
 			otherHolder("update file set text = 'Bcd'");
 			locked(() -> tagged.count++);
 		});
+		assertThat(rows(allRows())).containsExactly("Bcd:second:1");
+	}
+
+	@ParameterizedTest
+	@NullSource
+	@ValueSource(strings = "called")
+	void changeOfTheCallerToAnObjectOfACallbackIsKept(String note) {
+		assertRefreshed(() -> {
+			Tagged tagged = find(Tagged.class, 1);
+			tagged.note = note;
+			tagged.tags.add("own");
+			otherHolder("update file set count = 5");
+			locked(() -> tagged.count++);
+		});
+		assertThat(rows(allRows())).containsExactly("Bcd,own:" + note + ":6");
 	}
 
 	@Test
-	void entityThatTheRequestHasCreatedIsNotWrittenBackEither() {
+	void objectOfACallbackThatBothHaveChangedIsNotSaved() {
+		assertRefusedWith("rival:null:0", () -> {
+			Tagged tagged = find(Tagged.class, 1);
+			tagged.note = "called";
+			tagged.tags.add("own");
+			otherHolder("update file set text = 'rival'");
+			locked(() -> tagged.count++);
+		});
+	}
+
+	@Test
+	void entityThatTheRequestHasCreatedMayHaveSuchAChangeToo() {
 		assertRefusedWith("rival:null:0", () -> {
 			given("delete from file");
 			Tagged tagged = new Tagged();
@@ -158,40 +175,31 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
-	void decisionOnAnOutdatedValueOfACallbackIsNotSaved() {
-		assertRefusedWith("Bcd:null:0", () -> {
-			Order order = find(Order.class, 1);
-			order.note = "called";
-			otherHolder("update file set qty = 0");
-			locked(() -> order.text = order.available ? "sold" : "refused");
-		});
-	}
-
-	@Test
-	void outdatedEntityCanBeSavedOnceItHasBeenReadAgain() {
+	void refusedEntityCanBeSavedOnceItHasBeenReadAgain() {
 		Outcome outcome = run(true, () -> {
 			Tagged tagged = find(Tagged.class, 1);
 			tagged.note = "called";
-			otherHolder("update file set text = 'Bcd,rival'");
+			tagged.tags.add("own");
+			otherHolder("update file set text = 'rival'");
 			locked(() -> {
-				this.entities.refresh(tagged);
-				tagged.count++;
+				this.entities.detach(tagged);
+				find(Tagged.class, 1).count++;
 			});
 		});
 		assertThat(outcome.failure()).isNull();
-		assertThat(outcome.rows()).containsExactly("Bcd,rival:null:1");
+		assertThat(outcome.rows()).containsExactly("rival:null:1");
 	}
 
 	@Test
-	void changeOfTheCallerToAnObjectOfACallbackIsKept() {
-		assertRefreshed(() -> {
-			Tagged tagged = find(Tagged.class, 1);
-			tagged.note = "called";
-			tagged.tags.add("own");
-			otherHolder("update file set count = 5");
-			locked(() -> tagged.count++);
+	void objectInWhichAChangeCanHideIsWarnedOf() {
+		Outcome outcome = run(true, () -> {
+			Drafted drafted = find(Drafted.class, 1);
+			drafted.note = "called";
+			otherHolder("update file set text = 'rival'");
+			locked(() -> see(drafted.draft.get(0)));
 		});
-		assertThat(rows(allRows())).containsExactly("Bcd,own:called:6");
+		assertThat(outcome.seen()).containsExactly("rival");
+		assertThat(outcome.warnings()).singleElement().asString().contains("may have lost a change", "Drafted.draft");
 	}
 
 	@Test
@@ -231,17 +239,26 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
-	void cipherTextIsNeverCopiedWithoutTheCallbacks() {
-		Outcome outcome = run(true, () -> {
+	void cipherTextOfAnotherHolderIsDecryptedDespiteAPendingChange() {
+		assertThat(assertRefreshed(() -> {
 			Patient patient = find(Patient.class, 1);
 			patient.note = "called";
 			otherHolder("update file set text = 'Xyz'");
 			locked(() -> see(patient.text));
-		});
+		})).containsExactly("Wxy");
+		assertThat(rows(allRows())).containsExactly("Xyz:called:0");
+	}
+
+	@Test
+	void cipherTextIsNeverCopiedWithoutTheCallbacks() {
+		Outcome outcome = run(true, () -> transaction(() -> {
+			Patient patient = find(Patient.class, 1);
+			patient.note = "called";
+			this.shop.jdbc().update("update file set text = 'Xyz'");
+			locked(() -> see(patient.text));
+		}));
 		assertThat(outcome.seen()).containsExactly("Abc");
-		assertThat(outcome.warnings()).anyMatch((each) -> each.contains("that a @PostLoad callback sets"));
-		assertThat(outcome.isRefusedOptimistically()).isTrue();
-		assertThat(outcome.rows()).containsExactly("Xyz:null:0");
+		assertThat(outcome.warnings()).singleElement().asString().contains("that a @PostLoad callback sets");
 	}
 
 	@Test
@@ -279,8 +296,8 @@ class CallbackTests extends OwnShopCase {
 	private void assertRefusedWith(String row, Runnable program) {
 		Outcome outcome = run(true, program);
 		assertThat(outcome.isRefusedOptimistically()).as("%s", outcome).isTrue();
-		assertThat(outcome.failure()).hasMessageContaining("Change it only in the locked method");
-		assertThat(outcome.warnings()).singleElement().asString().contains("@PostLoad callbacks cannot run again");
+		assertThat(outcome.failure()).hasMessageContaining("Change the entity only in the locked method");
+		assertThat(outcome.warnings()).singleElement().asString().contains("have overwritten", "Tagged.tags");
 		assertThat(outcome.rows()).containsExactly(row);
 	}
 
@@ -365,7 +382,6 @@ class CallbackTests extends OwnShopCase {
 
 		@PostLoad
 		void parse() {
-			this.tags.clear();
 			this.tags.addAll(List.of(StringUtils.commaDelimitedListToStringArray(this.text)));
 		}
 
@@ -389,12 +405,22 @@ class CallbackTests extends OwnShopCase {
 
 		transient String comment;
 
-		transient IntSupplier counter;
-
 		@PostLoad
 		void loaded() {
 			this.isNew = false;
-			this.counter = () -> this.count;
+		}
+
+	}
+
+	@Entity(name = "Drafted")
+	@Table(name = "file")
+	static class Drafted extends File {
+
+		transient List<StringBuilder> draft;
+
+		@PostLoad
+		void parse() {
+			this.draft = new ArrayList<>(List.of(new StringBuilder(this.text)));
 		}
 
 	}

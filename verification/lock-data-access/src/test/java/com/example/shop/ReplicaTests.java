@@ -112,7 +112,7 @@ class ReplicaTests {
 					for (Consumer<Stock> sale : List.of(readFirst, sellFirst, afterIgnoredFailure, underAnotherLock)) {
 						Outcome outcome = sellAfterAnotherHolder(shop, server, 5, Call.NO_TRANSACTION, sale);
 						assertThat(outcome.isRefused()).as("%s", outcome).isTrue();
-						assertThat(outcome.failure()).hasMessageContaining("Make the method @Transactional");
+						assertThat(outcome.failure()).hasMessageContaining("make the method @Transactional");
 						assertThat(sold(server)).isEqualTo(5);
 						// Without another holder, and with the remedy
 						assertThat(sellAfterAnotherHolder(shop, server, 0, Call.NO_TRANSACTION, sale).failure())

@@ -19,6 +19,7 @@ import jakarta.persistence.Table;
 import org.hibernate.Hibernate;
 import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.DynamicUpdate;
+import org.hibernate.annotations.SQLRestriction;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -154,6 +155,24 @@ class SkippedEntityTests {
 				otherHolder("update wallet set balance = 107");
 				locked(() -> transaction(() -> wallet.balance += find(Wallet.class, 2).balance));
 			});
+		}
+
+		@Test
+		void ownDeletionOfElementsAfterALookupIsNoRival() {
+			Outcome outcome = run(true, race(NOBODY, (wallet) -> {
+				find(Wallet.class, 1);
+				this.shop.jdbc().update("delete from coins");
+				wallet.coins.clear();
+			}));
+			assertThat(outcome.failure()).isNull();
+			assertThat(outcome.rows()).startsWith("100:null:{}");
+		}
+
+		@Test
+		void rowThatAnotherHolderHasClosedIsNotOpenedAgain() {
+			String close = "update wallet set note = 'closed'";
+			assertRefusedWith("100:closed:{5}", race(close, (wallet) -> wallet.balance += 10));
+			assertThat(run(true, race(close, (wallet) -> see(find(Wallet.class, 1)))).seen()).containsExactly("null");
 		}
 
 		@Test
@@ -327,6 +346,7 @@ class SkippedEntityTests {
 	}
 
 	@Entity(name = "Wallet")
+	@SQLRestriction("note is distinct from 'closed'")
 	static class Wallet extends Money {
 
 		@ElementCollection

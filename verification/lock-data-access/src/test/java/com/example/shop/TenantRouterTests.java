@@ -94,7 +94,7 @@ class TenantRouterTests {
 			}));
 		}));
 		assertThat(outcome.failure()).isNull();
-		assertThat(outcome.warnings()).singleElement().asString().contains("Make the method @Transactional");
+		assertThat(outcome.warnings()).singleElement().asString().contains("make the method @Transactional");
 		assertThat(this.shop.jdbc().queryForObject("select sold from stock", Integer.class)).isEqualTo(21);
 	}
 

@@ -23,17 +23,19 @@ final class CallbackEffect {
 	/** The effect of the load, if this is the effect of a flush. */
 	private final @Nullable CallbackEffect ofLoad;
 
-	private final TransientFields fields;
+	/** The transient fields before the callbacks of the load. */
+	private final List<TransientValue> initial;
 
-	private @Nullable List<@Nullable Object> derived;
+	private List<TransientValue> derived;
 
 	/** Begins with the loaded state, before any callback has run. */
-	CallbackEffect(Object[] loaded, TransientFields fields) {
-		this(loaded, fields, null);
+	CallbackEffect(Object[] loaded, List<TransientValue> initial) {
+		this(loaded, initial, null);
 	}
 
-	private CallbackEffect(Object[] loaded, TransientFields fields, @Nullable CallbackEffect ofLoad) {
-		this.fields = fields;
+	private CallbackEffect(Object[] loaded, List<TransientValue> initial, @Nullable CallbackEffect ofLoad) {
+		this.initial = initial;
+		this.derived = initial;
 		this.ofLoad = ofLoad;
 		this.before = loaded.clone();
 		this.after = loaded.clone();
@@ -45,7 +47,7 @@ final class CallbackEffect {
 	 * too, because running the callbacks of a load would not bring any other change back.
 	 */
 	CallbackEffect afterFlush(Object entity, EntityPersister type, Object[] flushed) {
-		CallbackEffect next = new CallbackEffect(flushed, this.fields, (this.ofLoad != null) ? this.ofLoad : this);
+		CallbackEffect next = new CallbackEffect(flushed, this.initial, (this.ofLoad != null) ? this.ofLoad : this);
 		next.complete(entity, type);
 		return next;
 	}
@@ -55,7 +57,7 @@ final class CallbackEffect {
 	 * would slow each load down, so a change to it counts as the caller's.
 	 */
 	void complete(Object entity, EntityPersister type) {
-		this.derived = this.fields.read(entity);
+		this.derived = this.initial.stream().map((each) -> TransientValue.of(each.field(), entity)).toList();
 		Type[] types = type.getPropertyTypes();
 		Object[] values = type.getValues(entity);
 		for (int i = 0; i < types.length; i++) {
@@ -82,12 +84,20 @@ final class CallbackEffect {
 		}
 	}
 
-	/**
-	 * Returns the values of the transient fields, or {@code null} if a callback has
-	 * failed.
-	 */
-	@Nullable List<@Nullable Object> derived() {
-		return this.derived;
+	/** Returns the value that a transient field had before the callbacks of the load. */
+	TransientValue initial(int position) {
+		return this.initial.get(position);
+	}
+
+	/** Returns the value that the callbacks have left in a transient field. */
+	TransientValue derived(int position) {
+		return this.derived.get(position);
+	}
+
+	/** Returns whether the callbacks of the load have changed a transient field. */
+	boolean hasSet(int position) {
+		return (this.ofLoad != null) ? this.ofLoad.hasSet(position)
+				: !this.initial.get(position).isLike(derived(position));
 	}
 
 	/** Returns the values as they were in the row. */

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.reads.jpa;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -31,9 +32,9 @@ final class CallbackEffects implements SessionEventListener {
 		return this.effects.get(entry);
 	}
 
-	void beforeCallbacks(EntityEntry entry, TransientFields fields) {
+	void beforeCallbacks(Object entity, EntityEntry entry, List<Field> fields) {
 		if (entry.getLoadedState() != null) {
-			this.effects.put(entry, new CallbackEffect(entry.getLoadedState(), fields));
+			this.effects.put(entry, new CallbackEffect(entry.getLoadedState(), TransientValue.read(fields, entity)));
 		}
 	}
 

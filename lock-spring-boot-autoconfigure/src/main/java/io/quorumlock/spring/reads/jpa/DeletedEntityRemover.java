@@ -1,7 +1,6 @@
 package io.quorumlock.spring.reads.jpa;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +32,7 @@ record DeletedEntityRemover(RefreshContext refresh) {
 		// The next flush would fail, or insert the entity again
 		if (entities.stream()
 			.filter((each) -> !isDeleted(each.getKey()))
-			.flatMap((each) -> targets(each.getKey(), each.getValue().getPersister()))
+			.flatMap((each) -> EntityAttribute.targets(each.getKey(), each.getValue().getPersister()))
 			.anyMatch(this::isDeleted)) {
 			this.refresh.outdated("an entity has been deleted, but another one, such as one with a @Version, still "
 					+ "refers to it");
@@ -53,15 +52,6 @@ record DeletedEntityRemover(RefreshContext refresh) {
 	private boolean isDeleted(@Nullable Object entity) {
 		EntityKey key = this.refresh.values(false).keyOf(entity);
 		return key != null && this.refresh.changes().get(key) == Part.DELETION;
-	}
-
-	private static Stream<?> targets(Object entity, EntityPersister type) {
-		return EntityAttribute.associations(type.getPropertyTypes(), type.getValues(entity))
-			.filter(Hibernate::isInitialized)
-			.map((each) -> (each instanceof Map<?, ?> map) ? map.values() : each)
-			.flatMap((each) -> (each instanceof Collection<?> elements) ? elements.stream() : Stream.of(each))
-			.filter((each) -> each != null && Hibernate.isInitialized(each)
-					&& type.getFactory().getMappingMetamodel().isEntityClass(Hibernate.getClass(each)));
 	}
 
 	private void detach(Object entity, EntityEntry entry, List<PersistentCollection<?>> own) {

@@ -2,12 +2,15 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.hibernate.Hibernate;
 import org.hibernate.bytecode.enhance.spi.LazyPropertyInitializer;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
@@ -69,6 +72,17 @@ record EntityAttribute(String path, Type type, @Nullable ModelPart mapping, int 
 			.flatMap((i) -> (types[i] instanceof ComponentType embedded)
 					? associations(embedded.getSubtypes(), embedded.getPropertyValues(values[i]))
 					: Stream.of(values[i]).filter((value) -> types[i].isAssociationType()));
+	}
+
+	/**
+	 * Returns the loaded entities to which an entity refers, also through collections.
+	 */
+	static Stream<?> targets(Object entity, EntityPersister type) {
+		return associations(type.getPropertyTypes(), type.getValues(entity)).filter(Hibernate::isInitialized)
+			.map((each) -> (each instanceof Map<?, ?> map) ? map.values() : each)
+			.flatMap((each) -> (each instanceof Collection<?> elements) ? elements.stream() : Stream.of(each))
+			.filter((each) -> each != null && Hibernate.isInitialized(each)
+					&& type.getFactory().getMappingMetamodel().isEntityClass(Hibernate.getClass(each)));
 	}
 
 	/**

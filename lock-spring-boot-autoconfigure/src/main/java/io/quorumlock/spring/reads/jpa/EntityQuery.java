@@ -37,13 +37,14 @@ record EntityQuery(RefreshContext refresh, EntityPersister type) {
 	}
 
 	/** Compares one entity, and draws no conclusion if its row is missing. */
-	boolean compareIfFound(LoadedEntity entity) {
+	Result compareIfFound(LoadedEntity entity) {
 		List<EntityAttribute> attributes = loadedAttributes(List.of(entity));
-		Object[] row = readCarefully(entity.key(), attributes);
-		if (row != null) {
-			compare(entity, attributes, row);
+		Map<EntityKey, Object[]> rows = read(List.of(entity.key()), attributes, true);
+		if (rows == null || rows.isEmpty()) {
+			return (rows != null) ? Result.MISSING : Result.UNREADABLE;
 		}
-		return row != null;
+		compare(entity, attributes, rows.get(entity.key()));
+		return Result.COMPARED;
 	}
 
 	private List<EntityAttribute> loadedAttributes(List<LoadedEntity> entities) {
@@ -189,6 +190,13 @@ record EntityQuery(RefreshContext refresh, EntityPersister type) {
 
 	private EntityPersister target(EntityType reference) {
 		return this.refresh.values(false).persister(reference.getAssociatedEntityName());
+	}
+
+	/** What has become of the attempt to compare an entity. */
+	enum Result {
+
+		COMPARED, MISSING, UNREADABLE
+
 	}
 
 }

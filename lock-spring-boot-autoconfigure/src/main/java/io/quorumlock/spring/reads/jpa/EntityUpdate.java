@@ -2,10 +2,8 @@ package io.quorumlock.spring.reads.jpa;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import io.quorumlock.spring.reads.jpa.SourceCheck.Finding;
-import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
@@ -13,12 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Copies the values that another holder has changed into an entity.
  * <p>
- * The application's callbacks expect an entity that is just like its row. They therefore
- * run again only if the entity has no pending change, and after all of it has been reset.
- * They do not run for the time that the database has set at the session's own write,
- * because they would not run without the lock either. If they cannot run, and a
- * {@link CallbackCheck} shows that the entity is outdated without them, it cannot be
- * saved.
+ * A {@link CallbackRerun} follows if the entity has callbacks. They do not run for the
+ * time that the database has set at the session's own write, because they would not run
+ * without the lock either. If the caller has changed the entity, they run only if the
+ * request cannot have caused the difference itself.
  */
 final class EntityUpdate {
 
@@ -34,9 +30,7 @@ final class EntityUpdate {
 
 	private final @Nullable CallbackEffect effect;
 
-	private boolean callsBack;
-
-	private @Nullable CallbackCheck check;
+	private @Nullable CallbackRerun rerun;
 
 	EntityUpdate(RefreshContext refresh, LoadedEntity loaded) {
 		this.refresh = refresh;
@@ -58,18 +52,17 @@ final class EntityUpdate {
 		}
 		boolean needsCallbacks = this.refresh.shared().callbacks(this.type).afterLoad()
 				&& outdated.stream().anyMatch(this::concernsCallbacks);
-		this.callsBack = needsCallbacks && EntityAttribute.allOf(this.type).stream().noneMatch(this::hasPendingChange);
-		boolean missesCallbacks = needsCallbacks && !this.callsBack && callbacksMayMatter(outdated);
-		this.check = (missesCallbacks && hasChangeOfOtherHolder(outdated)) ? newCheck(outdated) : null;
-		boolean warned = !this.callsBack && leaveOutConflicts(outdated);
-		if (missesCallbacks && this.check == null && !warned) {
-			warnOfCallbacks();
+		this.rerun = needsCallbacks ? planCallbacks(outdated) : null;
+		boolean warned = leaveOutConflicts(outdated);
+		if (needsCallbacks && this.rerun == null && !warned && callbacksMayMatter(outdated)) {
+			this.refresh.outdated("a " + this.type.getEntityName() + " has a change that has not been flushed, "
+					+ "possibly one of a callback, so its @PostLoad callbacks cannot run again for its new values");
 		}
 		if (outdated.stream().anyMatch(this::isFromOtherHolder)) {
 			this.refresh.refuseIfLate(this.loaded.key(), this.type.getEntityName());
 		}
 		checkSourceLater(outdated.stream().filter((each) -> !this.loaded.isLocator(each)).toList());
-		if (this.callsBack) {
+		if (this.rerun != null) {
 			this.loaded.row().keySet().stream().filter(this::needsReset).forEach(outdated::add);
 		}
 		outdated.forEach(this::copy);
@@ -77,42 +70,23 @@ final class EntityUpdate {
 
 	/** Lets the entity derive its state again. Call this once the session is complete. */
 	void callBack() {
-		if (this.callsBack) {
-			LoadCallbacks.run(this.refresh.session(), this.loaded.entity(), this.entry);
-		}
-		else if (this.check != null && this.check.isOutdated()) {
-			warnOfCallbacks();
-			refuseWrites();
+		if (this.rerun != null) {
+			this.rerun.run();
 		}
 	}
 
-	private boolean hasChangeOfOtherHolder(Set<EntityAttribute> outdated) {
-		List<EntityAttribute> changed = outdated.stream().filter(this::isFromOtherHolder).toList();
-		return !new OwnWrites(this.refresh, this.loaded).excludeFrom(changed).isEmpty();
-	}
-
-	private CallbackCheck newCheck(Set<EntityAttribute> outdated) {
-		Stream<EntityAttribute> attributes = this.loaded.row()
-			.keySet()
+	/** Returns {@code null} if the callbacks must not run again. */
+	private @Nullable CallbackRerun planCallbacks(Set<EntityAttribute> outdated) {
+		List<EntityAttribute> pending = EntityAttribute.allOf(this.type)
 			.stream()
-			.filter((each) -> (outdated.contains(each) || isSetByCallback(each)) && !each.type().isAssociationType()
-					&& !this.loaded.isLocator(each) && !hasPendingChange(each));
-		return new CallbackCheck(this.refresh, this.loaded, attributes.toList());
-	}
-
-	private void warnOfCallbacks() {
-		this.refresh.outdated("a " + this.type.getEntityName() + " has a change that has not been flushed, "
-				+ "possibly one of a callback, so its @PostLoad callbacks cannot run again for its new values");
-	}
-
-	@SuppressWarnings("ReferenceEquality") // Reading the entity again gives it another
-											// entry
-	private void refuseWrites() {
-		String name = this.type.getEntityName();
-		this.refresh.refuse(() -> this.refresh.entry(this.loaded.key()) == this.entry, name, this.entry.getId(),
-				"A " + name + " cannot be saved, because another holder has changed a value from which its @PostLoad "
-						+ "callbacks derive its state. They could not run again, as the entity was changed before the "
-						+ "lock was taken. Change it only in the locked method");
+			.filter(this.loaded::hasPendingChange)
+			.toList();
+		List<EntityAttribute> taken = outdated.stream()
+			.filter((each) -> isFromOtherHolder(each) && !this.loaded.hasPendingChange(each))
+			.toList();
+		CallbackRerun planned = new CallbackRerun(this.refresh, this.loaded, pending);
+		return (planned.isUntouched() || !new OwnWrites(this.refresh, this.loaded).excludeFrom(taken).isEmpty())
+				? planned : null;
 	}
 
 	private boolean isFromOtherHolder(EntityAttribute attribute) {
@@ -124,21 +98,6 @@ final class EntityUpdate {
 				&& !(this.loaded.isTime(attribute) && this.loaded.isComputed(attribute));
 	}
 
-	private boolean hasPendingChange(EntityAttribute attribute) {
-		Object held = this.loaded.loaded(attribute);
-		Object current = this.loaded.current(attribute);
-		if (attribute.type().isCollectionType()) {
-			return (held != current && EntityAttribute.isFetched(held))
-					|| (current instanceof PersistentCollection<?> collection && collection.isDirty());
-		}
-		// Hibernate sees no change if the new value happens to be the one in the row
-		if (this.effect != null && this.effect.isReplaced(this.values, attribute, current)) {
-			return true;
-		}
-		return this.loaded.hasPendingChange(attribute)
-				&& (this.effect == null || !this.effect.turned(this.values, attribute, held, current));
-	}
-
 	private boolean isSetByCallback(EntityAttribute attribute) {
 		return this.effect != null && this.effect.hasChanged(this.values, attribute);
 	}
@@ -146,13 +105,13 @@ final class EntityUpdate {
 	/** Returns whether a change of another holder is among them. */
 	private boolean leaveOutConflicts(Set<EntityAttribute> outdated) {
 		List<EntityAttribute> conflicts = outdated.stream()
-			.filter((each) -> hasPendingChange(each) || isSetByCallback(each))
+			.filter((each) -> this.loaded.hasPendingChange(each) || (this.rerun == null && isSetByCallback(each)))
 			.toList();
 		conflicts.forEach(outdated::remove);
 		if (conflicts.stream().allMatch(this.loaded::isComputed)) {
 			return false;
 		}
-		String where = conflicts.stream().anyMatch(this::hasPendingChange) ? "the same attribute"
+		String where = conflicts.stream().anyMatch(this.loaded::hasPendingChange) ? "the same attribute"
 				: "an attribute that a @PostLoad callback sets";
 		this.refresh.conflict("a " + this.type.getEntityName() + " has a change that has not been flushed, and its "
 				+ "row has changed in " + where, this.loaded.key(), this.type.getEntityName());
@@ -162,8 +121,8 @@ final class EntityUpdate {
 	/** Nothing tells what a callback does to a value in the place of {@code null}. */
 	private boolean callbacksMayMatter(Set<EntityAttribute> outdated) {
 		return !this.refresh.shared().callbacks(this.type).fields().isEmpty()
-				|| this.loaded.row().keySet().stream().anyMatch(this::isSetByCallback) || outdated.stream()
-					.anyMatch((each) -> this.loaded.loaded(each) == null || each.root().type().isComponentType());
+				|| this.loaded.row().keySet().stream().anyMatch(this::isSetByCallback)
+				|| outdated.stream().anyMatch((each) -> this.loaded.loaded(each) == null);
 	}
 
 	private void checkSourceLater(List<EntityAttribute> taken) {
@@ -203,8 +162,8 @@ final class EntityUpdate {
 	}
 
 	private boolean needsReset(EntityAttribute attribute) {
-		return !attribute.type().isAssociationType() && !this.values.isSame(attribute.type(),
-				this.loaded.current(attribute), this.loaded.row().get(attribute));
+		return !attribute.type().isAssociationType() && !this.loaded.hasPendingChange(attribute) && !this.values
+			.isSame(attribute.type(), this.loaded.current(attribute), this.loaded.row().get(attribute));
 	}
 
 	private void copy(EntityAttribute attribute) {

@@ -150,7 +150,7 @@ final class HistoryListeners {
 			Optional.ofNullable(entry(event))
 				.ifPresent((entry) -> SessionHistory.of(session)
 					.effects()
-					.beforeCallbacks(entry, shared.callbacks(type).fields()));
+					.beforeCallbacks(event.getEntity(), entry, shared.callbacks(type).fields()));
 		}
 		if (type.hasCollections() && SessionHistory.of(session).isLoading()) {
 			// The getters of the entity may rely on a callback that has not run yet

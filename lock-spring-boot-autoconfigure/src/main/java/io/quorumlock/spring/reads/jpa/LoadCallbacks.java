@@ -1,5 +1,6 @@
 package io.quorumlock.spring.reads.jpa;
 
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -20,12 +21,12 @@ import org.hibernate.persister.entity.EntityPersister;
  * the entity gets them
  * @param fields where the callbacks after a load can keep what they derive
  */
-record LoadCallbacks(boolean afterLoad, boolean beforeLoad, TransientFields fields) {
+record LoadCallbacks(boolean afterLoad, boolean beforeLoad, List<Field> fields) {
 
 	static LoadCallbacks of(EntityPersister type) {
 		boolean afterLoad = HibernateVersions.hasPostLoadMethods(type) || hasListener(type, EventType.POST_LOAD);
 		return new LoadCallbacks(afterLoad, hasListener(type, EventType.PRE_LOAD),
-				afterLoad ? TransientFields.of(type) : new TransientFields(List.of()));
+				afterLoad ? TransientValue.fieldsOf(type) : List.of());
 	}
 
 	private static <L> boolean hasListener(EntityPersister type, EventType<L> event) {

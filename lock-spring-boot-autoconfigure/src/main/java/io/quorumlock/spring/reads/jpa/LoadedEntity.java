@@ -21,6 +21,7 @@ import io.quorumlock.spring.reads.jpa.SessionHistory.Hiding;
 import io.quorumlock.spring.reads.jpa.SessionHistory.KeyColumn;
 import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
 import io.quorumlock.spring.reads.jpa.SessionHistory.UnsavedAttribute;
+import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.persister.entity.EntityPersister;
@@ -187,7 +188,7 @@ final class LoadedEntity {
 	/** Tells the refresh why the query has not found the entity. */
 	void notFound() {
 		SessionHistory history = this.refresh.history();
-		if (this.refresh.hideRowsNow(this.type.getPropertySpaces())
+		if ((this.refresh.hideRowsNow(this.type.getPropertySpaces()) && rowDespiteRestriction() == null)
 				|| (history.knowsOrigins() && history.origins().comesFromOtherName(this.entry))) {
 			outOfSight();
 		}
@@ -197,6 +198,17 @@ final class LoadedEntity {
 		else {
 			this.refresh.changes().put(key(), Part.DELETION);
 		}
+	}
+
+	/** Returns whether others have hidden a row that the query has not found. */
+	boolean isDeletedSoftly() {
+		return rowDespiteRestriction() != null && !isOnlyHidden();
+	}
+
+	/** A policy hides a row from this query too, unlike a restriction of the mapping. */
+	private Object @Nullable [] rowDespiteRestriction() {
+		return this.type.hasWhereRestrictions()
+				? this.type.getDatabaseSnapshot(this.entry.getId(), this.refresh.session()) : null;
 	}
 
 	/** Leaves the entity alone, because the tenant may not have been chosen yet. */
@@ -373,7 +385,23 @@ final class LoadedEntity {
 				: isComputed(attribute) && !isOwnWork(attribute));
 	}
 
+	/** Returns whether the caller has changed an attribute, as opposed to a callback. */
 	boolean hasPendingChange(EntityAttribute attribute) {
+		Object held = loaded(attribute);
+		Object current = current(attribute);
+		if (attribute.type().isCollectionType()) {
+			return (held != current && EntityAttribute.isFetched(held))
+					|| (current instanceof PersistentCollection<?> collection && collection.isDirty());
+		}
+		StoredValueComparator exact = this.values.exact();
+		// Hibernate sees no change if the new value happens to be the one in the row
+		if (this.effect != null && this.effect.isReplaced(exact, attribute, current)) {
+			return true;
+		}
+		return isDirty(attribute) && (this.effect == null || !this.effect.turned(exact, attribute, held, current));
+	}
+
+	private boolean isDirty(EntityAttribute attribute) {
 		return EntityAttribute.isFetched(loaded(attribute))
 				? !this.refresh.values(false).isUnchanged(attribute.type(), loaded(attribute), current(attribute))
 						&& !isTakenAway(attribute) && !this.savedRemovals.contains(attribute)

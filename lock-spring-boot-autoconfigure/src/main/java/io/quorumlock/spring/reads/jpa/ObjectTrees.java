@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 
 import org.jspecify.annotations.Nullable;
@@ -36,11 +35,8 @@ final class ObjectTrees {
 
 	private final boolean reordered;
 
-	private final UnaryOperator<Object> substitute;
-
-	private ObjectTrees(boolean reordered, UnaryOperator<Object> substitute) {
+	private ObjectTrees(boolean reordered) {
 		this.reordered = reordered;
-		this.substitute = substitute;
 	}
 
 	/**
@@ -49,25 +45,13 @@ final class ObjectTrees {
 	 * otherwise counts if the map keeps it
 	 */
 	static boolean areEqual(@Nullable Object first, @Nullable Object second, boolean reordered) {
-		return new ObjectTrees(reordered, UnaryOperator.identity()).compare(first, second);
-	}
-
-	/**
-	 * Compares two objects, without looking into all of their parts.
-	 * @param substitute returns what is compared in the place of a part
-	 */
-	static boolean areEqual(@Nullable Object first, @Nullable Object second, UnaryOperator<Object> substitute) {
-		return new ObjectTrees(true, substitute).compare(first, second);
+		return new ObjectTrees(reordered).compare(first, second);
 	}
 
 	private boolean compare(@Nullable Object first, @Nullable Object second) {
 		if (first == second || first == null || second == null) {
 			return first == second;
 		}
-		return compareObjects(this.substitute.apply(first), this.substitute.apply(second));
-	}
-
-	private boolean compareObjects(Object first, Object second) {
 		if (first instanceof Number one && second instanceof Number other) {
 			return compareNumbers(one, other);
 		}

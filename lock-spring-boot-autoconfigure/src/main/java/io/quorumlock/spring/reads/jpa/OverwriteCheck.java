@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import io.quorumlock.spring.reads.jpa.EntityQuery.Result;
 import jakarta.persistence.OptimisticLockException;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
@@ -31,7 +33,10 @@ final class OverwriteCheck {
 	/** What others have changed, or {@code null} until the row has been found. */
 	private @Nullable List<EntityAttribute> changed;
 
-	/** Whether each collection that has been compared was outdated. */
+	/** The entity from its refresh until the method looks it up. */
+	private @Nullable LoadedEntity refreshed;
+
+	/** Whether each collection is outdated, as far as that is known. */
 	private final IdentityHashMap<Object, Boolean> collections = new IdentityHashMap<>(0);
 
 	OverwriteCheck(RefreshContext refresh, EntityEntry entry) {
@@ -47,9 +52,11 @@ final class OverwriteCheck {
 		return this.entry.getPersister().getPropertySpaces();
 	}
 
-	/** Returns whether a transaction of the call is under way, and has the entity. */
-	@SuppressWarnings("ReferenceEquality") // Reading an entity again gives it another
-											// entry
+	/**
+	 * Returns whether a transaction of the call is under way, and has not read the entity
+	 * anew.
+	 */
+	@SuppressWarnings("ReferenceEquality")
 	boolean isRunning() {
 		return this.refresh.entry(this.entry.getEntityKey()) == this.entry && this.refresh.findings().isRunning();
 	}
@@ -57,7 +64,7 @@ final class OverwriteCheck {
 	/**
 	 * Notes what others have changed in an entity that has been compared with its row.
 	 */
-	void compared(LoadedEntity entity) {
+	private void compared(LoadedEntity entity) {
 		List<EntityAttribute> differences = new ArrayList<>(entity.updatableDifferences());
 		// Hibernate loads a foreign key as null if a restriction hides its target
 		differences.removeIf((each) -> each.type().isEntityType() && entity.loaded(each) == null
@@ -67,11 +74,27 @@ final class OverwriteCheck {
 		}
 	}
 
-	/** From now on, only a change that has not been taken over counts. */
-	void lookedUp() {
-		if (this.changed != null && !this.changed.isEmpty()) {
-			this.changed = null;
+	/** Notes a refresh that has come after the method's first code. */
+	void refreshed(LoadedEntity entity) {
+		compared(entity);
+		this.refreshed = entity;
+		// The refresh replaces these if they are outdated
+		collections(entity.entity(), false).forEach((each) -> this.collections.putIfAbsent(each, false));
+	}
+
+	/**
+	 * Forgets the changes that have been taken over, because the method now sees them.
+	 * @return the entity, unless it has not been refreshed or has been looked up before
+	 */
+	@Nullable LoadedEntity lookUp() {
+		LoadedEntity entity = this.refreshed;
+		this.refreshed = null;
+		if (this.changed != null && entity != null) {
+			// The callbacks may have run again since the comparison
+			LoadedEntity present = new LoadedEntity(this.refresh, entity.entity(), this.entry);
+			this.changed = this.changed.stream().filter(present::hasPendingChange).toList();
 		}
+		return entity;
 	}
 
 	/** Returns whether the check belongs to the same call as another refresh. */
@@ -86,11 +109,12 @@ final class OverwriteCheck {
 		if (this.entry.getLoadedState() == null || TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
 			return;
 		}
-		if (this.refresh.holds(() -> overwritesRow(event) || overwritesCollection(event.getEntity()))) {
-			throw new OptimisticLockException("The transaction cannot write, because it would undo a change that "
-					+ "another holder has made to a " + this.entry.getEntityName()
-					+ ". That entity could not be refreshed when the lock was taken, as its tenant had not been chosen yet. "
-					+ "Look it up again in the locked method, or choose the tenant in a TransactionExecutionListener");
+		if (this.refresh
+			.holds(() -> overwritesRow(event) || collections(event.getEntity(), true).anyMatch(this::isOutdated))) {
+			throw new OptimisticLockException("The transaction cannot write, because a " + this.entry.getEntityName()
+					+ " has changed in the database since it was read. It could not be refreshed when the lock was "
+					+ "taken, as its tenant had not been chosen yet. Look it up again at the start of the locked method, or "
+					+ "choose the tenant in a TransactionExecutionListener");
 		}
 	}
 
@@ -103,8 +127,12 @@ final class OverwriteCheck {
 		}
 		if (this.changed == null && isWithinReach()) {
 			LoadedEntity entity = new LoadedEntity(this.refresh, event.getEntity(), this.entry);
-			if (new EntityQuery(this.refresh, type).compareIfFound(entity)) {
+			Result result = new EntityQuery(this.refresh, type).compareIfFound(entity);
+			if (result == Result.COMPARED) {
 				compared(entity);
+			}
+			else if (result == Result.MISSING && entity.isDeletedSoftly()) {
+				return true;
 			}
 		}
 		return this.changed != null && this.changed.stream()
@@ -112,18 +140,22 @@ final class OverwriteCheck {
 					|| IntStream.of(dirty).anyMatch((position) -> position == each.root().position()));
 	}
 
-	private boolean overwritesCollection(Object entity) {
+	/**
+	 * Returns the loaded collections that have been edited or replaced, or the others.
+	 */
+	private Stream<PersistentCollection<?>> collections(Object entity, boolean edited) {
 		EntityPersister type = this.entry.getPersister();
 		Object[] loaded = this.entry.getLoadedState();
 		if (loaded == null || !type.hasCollections() || type.isVersioned()) {
-			return false;
+			return Stream.empty();
 		}
 		Object[] current = type.getValues(entity);
-		return EntityAttribute.allOf(type)
-			.stream()
-			.anyMatch((each) -> each.in(loaded) instanceof PersistentCollection<?> collection
-					&& collection.wasInitialized() && (collection.isDirty() || each.in(current) != collection)
-					&& isOutdated(collection));
+		return EntityAttribute.allOf(type).stream().mapMulti((each, found) -> {
+			if (each.in(loaded) instanceof PersistentCollection<?> collection && collection.wasInitialized()
+					&& edited == (collection.isDirty() || each.in(current) != collection)) {
+				found.accept(collection);
+			}
+		});
 	}
 
 	private boolean isOutdated(PersistentCollection<?> collection) {

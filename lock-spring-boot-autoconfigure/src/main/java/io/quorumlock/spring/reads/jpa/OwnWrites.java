@@ -14,9 +14,9 @@ import org.hibernate.persister.entity.EntityPersister;
 
 /**
  * Tells which differences from a row the request may have caused itself. Taking such a
- * difference over does no harm, but refusing a write for it would fail a program in which
- * nobody competes. The questions cost statements, so they are asked only before a
- * refusal.
+ * difference over does no harm, but a refusal or a second run of the callbacks would
+ * change a program in which nobody competes. The questions cost statements, so they are
+ * asked only in those two cases.
  */
 record OwnWrites(RefreshContext refresh, LoadedEntity entity) {
 

@@ -1,8 +1,11 @@
 package io.quorumlock.spring.reads.jpa;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -45,7 +48,7 @@ final class PostponedEntities {
 	void compared(LoadedEntity entity) {
 		OverwriteCheck check = running(entity.key());
 		if (check != null) {
-			check.compared(entity);
+			check.refreshed(entity);
 		}
 		else {
 			// The refresh has come before the method's code in this transaction
@@ -80,7 +83,22 @@ final class PostponedEntities {
 			RefreshContext first = wanted.get(0).refresh();
 			new HibernateContext(this.session, first.findings()::isPostponed).refresh(first.rows(), first.findings());
 		}
-		wanted.forEach(OverwriteCheck::lookedUp);
+		markAsLookedUp(wanted);
+	}
+
+	/** The method reaches further entities through those that it looks up. */
+	private void markAsLookedUp(List<OverwriteCheck> wanted) {
+		StoredValueComparator values = new StoredValueComparator(this.session, null);
+		Deque<OverwriteCheck> open = new ArrayDeque<>(wanted);
+		while (!open.isEmpty()) {
+			LoadedEntity entity = open.pop().lookUp();
+			if (entity != null) {
+				EntityAttribute.targets(entity.entity(), entity.entry().getPersister())
+					.map((each) -> this.checks.get(values.keyOf(each)))
+					.filter(Objects::nonNull)
+					.forEach(open::push);
+			}
+		}
 	}
 
 	void beforeFlush(FlushEntityEvent event) {
