@@ -73,8 +73,19 @@
  * not map, the method may still find the entity, and the library warns if the method
  * changes it.
  * <li>A change that has not been flushed is kept. What a {@code @PostLoad} callback has
- * changed, such as a decrypted attribute, does not count as one. All attributes are reset
- * to the row before the callbacks run again, but transient fields are not.
+ * changed, such as a decrypted attribute, does not count as one.
+ * <li>Before the callbacks run again, all attributes are reset to the row. So are the
+ * transient fields in which they have set a simple value, or a collection of up to 100
+ * simple values. The caller's change to such a field is put back if the callbacks derive
+ * the same value as before. Otherwise the library warns, and if the entity also has a
+ * change that has not been flushed, the transaction fails. A change within any other
+ * object in a transient field is not noticed.
+ * <li>If the caller has changed the entity, the callbacks do not run for a difference
+ * that the request may have caused itself, and the library warns if they may matter.
+ * After an own write, that applies to times, to columns with a
+ * {@code @ColumnTransformer}, and to those that a trigger of PostgreSQL assigns. It also
+ * applies to a row that the running transaction has updated with SQL on PostgreSQL. Such
+ * differences do not fail the write of a skipped entity either.
  * <li>If the request has written a row, a time in it that Hibernate never updates is
  * taken for the work of a trigger. It is copied without the callbacks.
  * <li>A difference that the type of the column explains, such as a rounded time, is no
@@ -115,10 +126,14 @@
  * <li>An entity counts as that of another tenant if it comes from another schema of
  * PostgreSQL. If Hibernate releases its connections, it also does if it comes from
  * another database or server to which this instance has written. The refresh of that
- * entity waits for a transaction of the call that reaches its tenant. If that refresh
- * finds a change, the library warns. For a database with another name, the call's writing
- * transactions fail instead, unless one of them has already committed. The origin of a
- * cacheable entity is known only behind an {@code AbstractRoutingDataSource}.
+ * entity waits for a transaction of the call that reaches its tenant, or for the first
+ * lookup of a skipped entity in such a transaction. If that refresh finds a change, the
+ * library warns. For a database with another name, the call's writing transactions fail
+ * instead, unless one of them has already committed. The origin of a cacheable entity is
+ * known only behind an {@code AbstractRoutingDataSource}.
+ * <li>Writing a skipped entity that has not been looked up costs a statement, and so does
+ * each of its collections that was edited. An earlier transaction of the same request
+ * that has updated the row with SQL counts as another holder.
  * <li>If Hibernate cannot select the columns of a type, or if the application has a
  * {@code PreLoadEventListener}, the library loads copies of the entities instead, one by
  * one, and those copies get their {@code @PostLoad} callbacks.

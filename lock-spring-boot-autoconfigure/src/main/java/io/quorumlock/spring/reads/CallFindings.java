@@ -180,10 +180,10 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 
 	@Override
 	public boolean isRunning() {
-		return TransactionSynchronizationManager.isSynchronizationActive() && !TransactionSynchronizationManager
-			.isCurrentTransactionReadOnly() && TransactionSynchronizationManager.getSynchronizations()
-				.stream()
-				.anyMatch((each) -> each instanceof CallFindings call && call.withOuterCalls().anyMatch(this::equals));
+		return TransactionSynchronizationManager.isSynchronizationActive() && TransactionSynchronizationManager
+			.getSynchronizations()
+			.stream()
+			.anyMatch((each) -> each instanceof CallFindings call && call.withOuterCalls().anyMatch(this::equals));
 	}
 
 	@Override

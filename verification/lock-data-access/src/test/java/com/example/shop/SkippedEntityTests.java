@@ -135,6 +135,15 @@ class SkippedEntityTests {
 		}
 
 		@Test
+		void readOnlyMethodSeesTheUpdateToo() {
+			assertThat(run(true, () -> {
+				read(Wallet.class);
+				otherHolder("update wallet set balance = 107");
+				locked(Call.READ_ONLY_TRANSACTION, () -> transaction(() -> see(find(Wallet.class, 1).balance)));
+			}).seen()).containsExactly("107");
+		}
+
+		@Test
 		void transferInTwoTransactionsSeesBothUpdates() {
 			Outcome outcome = run(true, () -> {
 				transaction(() -> query("from Wallet", Wallet.class));

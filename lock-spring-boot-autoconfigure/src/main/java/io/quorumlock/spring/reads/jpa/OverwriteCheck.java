@@ -53,12 +53,16 @@ final class OverwriteCheck {
 	}
 
 	/**
-	 * Returns whether a transaction of the call is under way, and has not read the entity
-	 * anew.
+	 * Returns {@code false} if the session has dropped the entity, or has read it anew.
 	 */
 	@SuppressWarnings("ReferenceEquality")
+	boolean isAttached() {
+		return this.refresh.entry(this.entry.getEntityKey()) == this.entry;
+	}
+
+	/** Returns whether the check applies to the running transaction. */
 	boolean isRunning() {
-		return this.refresh.entry(this.entry.getEntityKey()) == this.entry && this.refresh.findings().isRunning();
+		return isAttached() && this.refresh.findings().isRunning();
 	}
 
 	/**
@@ -95,12 +99,6 @@ final class OverwriteCheck {
 			this.changed = this.changed.stream().filter(present::hasPendingChange).toList();
 		}
 		return entity;
-	}
-
-	/** Returns whether the check belongs to the same call as another refresh. */
-	@SuppressWarnings("ReferenceEquality")
-	boolean continuesIn(RefreshContext later, EntityEntry present) {
-		return later.findings() == this.refresh.findings() && present == this.entry;
 	}
 
 	/** Fails the flush if it would overwrite anything that the session has not seen. */

@@ -35,11 +35,15 @@ final class PostponedEntities {
 		this.session = session;
 	}
 
-	/** Notes an entity that a refresh has skipped. */
-	void add(RefreshContext refresh, EntityEntry entry) {
-		OverwriteCheck known = this.checks.get(entry.getEntityKey());
-		if (known == null || !known.continuesIn(refresh, entry)) {
-			this.checks.put(entry.getEntityKey(), new OverwriteCheck(refresh, entry));
+	/** Notes the entities that a refresh has skipped. */
+	void add(RefreshContext refresh, List<EntityKey> skipped) {
+		this.checks.values().removeIf((each) -> !each.isAttached());
+		for (EntityKey key : skipped) {
+			OverwriteCheck known = this.checks.get(key);
+			EntityEntry entry = refresh.entry(key);
+			if (entry != null && (known == null || !known.refresh().findings().equals(refresh.findings()))) {
+				this.checks.put(key, new OverwriteCheck(refresh, entry));
+			}
 		}
 		this.triedAgain &= refresh.findings().isRunning();
 	}

@@ -3,7 +3,6 @@ package io.quorumlock.spring.reads.jpa;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
 import io.quorumlock.spring.reads.SessionCache;
@@ -52,12 +51,10 @@ final class SkippedEntities {
 		Map<EntityKey, Boolean> skipped = new HashMap<>();
 		this.entities.forEach((key, each) -> skipped.put(key, each.otherDatabase()));
 		findings.postponeSome(all, skipped);
-		skipped.keySet()
-			.stream()
-			.filter(findings::isPostponed)
-			.map(this.refresh::entry)
-			.filter(Objects::nonNull)
-			.forEach((entry) -> this.refresh.history().postponed().add(this.refresh, entry));
+		List<EntityKey> postponed = skipped.keySet().stream().filter(findings::isPostponed).toList();
+		if (!postponed.isEmpty()) {
+			this.refresh.history().postponed().add(this.refresh, postponed);
+		}
 		for (String name : skipped.keySet().stream().map(EntityKey::getEntityName).distinct().toList()) {
 			findings.outdatedIfRead(() -> this.refresh.holds(() -> mayHaveUsed(name)),
 					"a " + name
