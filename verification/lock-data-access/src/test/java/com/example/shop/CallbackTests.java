@@ -229,6 +229,18 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
+	void holderThatCommitsAfterTheFirstWriteOfTheCallerIsNotTakenForTheCaller() {
+		assertRefreshed(() -> transaction(() -> {
+			Tagged tagged = find(Tagged.class, 1);
+			this.shop.jdbc().execute("select txid_current()");
+			tagged.note = "called";
+			otherHolder("update file set text = 'rival'");
+			locked(() -> tagged.tags.add("own"));
+		}));
+		assertThat(rows(allRows())).containsExactly("rival,own:called:0");
+	}
+
+	@Test
 	void plainTextThatEqualsTheCipherTextIsAPendingChange() {
 		assertThat(run(true, () -> {
 			Patient patient = find(Patient.class, 1);

@@ -111,8 +111,8 @@ final class OverwriteCheck {
 			.holds(() -> overwritesRow(event) || collections(event.getEntity(), true).anyMatch(this::isOutdated))) {
 			throw new OptimisticLockException("The transaction cannot write, because a " + this.entry.getEntityName()
 					+ " has changed in the database since it was read. It could not be refreshed when the lock was "
-					+ "taken, as its tenant had not been chosen yet. Look it up again at the start of the locked method, or "
-					+ "choose the tenant in a TransactionExecutionListener");
+					+ "taken, as its tenant had not been chosen yet. Look it up again at the start of the locked "
+					+ "method, or choose the tenant in a TransactionExecutionListener");
 		}
 	}
 
@@ -133,9 +133,11 @@ final class OverwriteCheck {
 				return true;
 			}
 		}
-		return this.changed != null && this.changed.stream()
-			.anyMatch((each) -> deleted || dirty == null || HibernateVersions.updatesWholeRows(type)
-					|| IntStream.of(dirty).anyMatch((position) -> position == each.root().position()));
+		List<EntityAttribute> others = (this.changed != null) ? this.changed : List.of();
+		if (dirty == null || deleted || HibernateVersions.updatesWholeRows(type)) {
+			return !others.isEmpty();
+		}
+		return others.stream().anyMatch((each) -> IntStream.of(dirty).anyMatch((i) -> i == each.root().position()));
 	}
 
 	/**

@@ -27,6 +27,16 @@ record OwnWrites(RefreshContext refresh, LoadedEntity entity) {
 			    replace('(;|\\m(begin|then|else|loop))(\\s|--[^\\n]*)*new\\.#\\s*:?=|\\minto\\s+new\\.#\\M', '#',
 			        regexp_replace(replace(?::text, '"', ''), '\\W', '.', 'g'))""";
 
+	/**
+	 * Asks for the state of the transaction that has last written a row. The row has only
+	 * the lower 32 bits of its ID.
+	 */
+	private static final String LAST_WRITER = """
+			select id(e), cast(sql('txid_status(txid_current_if_assigned() - 2147483648 +
+			    ((cast(cast(? as text) as bigint) - txid_current_if_assigned() + 2147483648) & 4294967295))',
+			    column(e.xmin as String)) as String)
+			from %s e where id(e) in :ids""";
+
 	/** Returns those of the attributes that only another holder can have changed. */
 	List<EntityAttribute> excludeFrom(List<EntityAttribute> differences) {
 		List<EntityAttribute> others = differences.stream().filter((each) -> !mayBeSetByDatabase(each)).toList();
@@ -67,18 +77,19 @@ record OwnWrites(RefreshContext refresh, LoadedEntity entity) {
 
 	/**
 	 * Returns whether the running transaction has updated the row in another way than by
-	 * a flush, for example with JDBC. PostgreSQL keeps the last writer in {@code xmin}.
+	 * a flush, for example with JDBC. No other transaction in progress can have written a
+	 * row that it sees.
 	 */
 	private boolean isUpdatedPastSession() {
 		if (this.entity.entry().getLockMode() == LockMode.WRITE || !this.refresh.session().isTransactionInProgress()
 				|| !isOnPostgres(type().getPropertySpaces()[0])) {
 			return false;
 		}
-		String query = "select id(e), function('age' as Integer, column(e.xmin as String)) from "
-				+ type().getEntityName() + " e where id(e) in :ids";
-		Map<EntityKey, List<Object[]>> ages = this.refresh.read(RowQuery.of(query, List.of(), HibernateFilters.NONE, 0),
-				List.of(this.entity.key()), true);
-		return ages != null && ages.values().stream().flatMap(List::stream).anyMatch((row) -> (Integer) row[1] <= 0);
+		RowQuery query = RowQuery.of(LAST_WRITER.formatted(type().getEntityName()), List.of(), HibernateFilters.NONE,
+				0);
+		Map<EntityKey, List<Object[]>> rows = this.refresh.read(query, List.of(this.entity.key()), true);
+		return rows != null
+				&& rows.values().stream().flatMap(List::stream).anyMatch((row) -> "in progress".equals(row[1]));
 	}
 
 	private boolean isOnPostgres(String table) {

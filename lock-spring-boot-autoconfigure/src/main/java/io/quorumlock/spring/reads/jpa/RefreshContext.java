@@ -146,7 +146,8 @@ record RefreshContext(SessionImplementor session, SessionHistory history, Factor
 	boolean refuseIfLate(EntityKey entity, String name) {
 		String reason = "another holder has changed a " + name + ", which could not be refreshed when the method "
 				+ "began, on a connection to a replica or without its tenant";
-		String remedy = "Choose the database or the tenant before the method runs, and make the method @Transactional, without readOnly";
+		String remedy = "Choose the database or the tenant before the method runs, and make the method "
+				+ "@Transactional, without readOnly";
 		return this.findings.refuseIfLate(entity, reason, remedy,
 				(message) -> new ObjectOptimisticLockingFailureException(name, entity.getIdentifier(), message, null));
 	}
