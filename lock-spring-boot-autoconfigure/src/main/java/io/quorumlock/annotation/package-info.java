@@ -74,18 +74,20 @@
  * changes it.
  * <li>A change that has not been flushed is kept. What a {@code @PostLoad} callback has
  * changed, such as a decrypted attribute, does not count as one.
- * <li>Before the callbacks run again, all attributes are reset to the row. So are the
- * transient fields in which they have set a simple value, or a collection of up to 100
- * simple values. The caller's change to such a field is put back if the callbacks derive
- * the same value as before. Otherwise the library warns, and if the entity also has a
- * change that has not been flushed, the transaction fails. A change within any other
- * object in a transient field is not noticed.
- * <li>If the caller has changed the entity, the callbacks do not run for a difference
- * that the request may have caused itself, and the library warns if they may matter.
- * After an own write, that applies to times, to columns with a
- * {@code @ColumnTransformer}, and to those that a trigger of PostgreSQL assigns. It also
- * applies to a row that the running transaction has updated with SQL on PostgreSQL. Such
- * differences do not fail the write of a skipped entity either.
+ * <li>Before the callbacks run again, the attributes are reset to the row, but transient
+ * fields are not. A pending change stays in place if it is a change to a mutable value,
+ * to an association or to an attribute with property access. The library warns if the
+ * callbacks may have met such a change, or the caller's change to a transient field. If
+ * they have overwritten it, and the entity has a pending change, the transaction fails.
+ * Without a pending change, an edit within an object in a transient field is noticed only
+ * if it changes the size of a collection.
+ * <li>The callbacks do not run if both sides have changed the same attribute. If the
+ * caller has changed the entity, they do not run either for a difference that the request
+ * may have caused itself, and the library warns if they may matter. After an own write,
+ * that applies to times, to columns with a {@code @ColumnTransformer}, and to those that
+ * a trigger of PostgreSQL assigns. It also applies to a row that the running transaction
+ * has updated with SQL on PostgreSQL. Such differences do not fail the write of a skipped
+ * entity either.
  * <li>If the request has written a row, a time in it that Hibernate never updates is
  * taken for the work of a trigger. It is copied without the callbacks.
  * <li>A difference that the type of the column explains, such as a rounded time, is no

@@ -57,6 +57,9 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	/** Whether a writing transaction has committed while items were waiting. */
 	private boolean committed;
 
+	/** Whether the thread is in a transaction whose commit this call checks. */
+	private boolean running;
+
 	/** Whether the current refresh makes up for the first one. */
 	private boolean late;
 
@@ -180,10 +183,7 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 
 	@Override
 	public boolean isRunning() {
-		return TransactionSynchronizationManager.isSynchronizationActive() && TransactionSynchronizationManager
-			.getSynchronizations()
-			.stream()
-			.anyMatch((each) -> each instanceof CallFindings call && call.withOuterCalls().anyMatch(this::equals));
+		return this.running;
 	}
 
 	@Override
@@ -215,7 +215,18 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 		if (!this.checks.isEmpty() || refusal() != null
 				|| withOuterCalls().anyMatch((each) -> !each.waiting.isEmpty())) {
 			TransactionSynchronizationManager.registerSynchronization(this);
+			resume();
 		}
+	}
+
+	@Override
+	public void suspend() {
+		withOuterCalls().forEach((each) -> each.running = false);
+	}
+
+	@Override
+	public void resume() {
+		withOuterCalls().forEach((each) -> each.running = true);
 	}
 
 	@Override
@@ -245,6 +256,11 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 		if (!TransactionSynchronizationManager.isCurrentTransactionReadOnly()) {
 			withOuterCalls().forEach((each) -> each.committed = true);
 		}
+	}
+
+	@Override
+	public void afterCompletion(int status) {
+		suspend();
 	}
 
 }

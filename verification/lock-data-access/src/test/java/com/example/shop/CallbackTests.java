@@ -3,6 +3,8 @@ package com.example.shop;
 import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 import jakarta.persistence.Column;
 import jakarta.persistence.Entity;
@@ -14,9 +16,6 @@ import jakarta.persistence.PostUpdate;
 import jakarta.persistence.PreUpdate;
 import jakarta.persistence.Table;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.NullSource;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.util.StringUtils;
@@ -24,14 +23,14 @@ import org.springframework.util.StringUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The application's callbacks run again only on an entity that is like its row. A trigger
- * sets the time of each update.
+ * The application's callbacks run again on an entity that is like its row. A trigger sets
+ * the time of each update.
  */
 class CallbackTests extends OwnShopCase {
 
 	CallbackTests() {
 		super(onPostgres(Patient.class, Order.class, Logged.class, Numbered.class, Tagged.class, Aggregate.class,
-				Drafted.class),
+				Secret.class),
 				"create table file (id bigint primary key, text text, note text, count int, stamp timestamp, qty int)",
 				"""
 						create function stamp() returns trigger language plpgsql
@@ -113,18 +112,30 @@ class CallbackTests extends OwnShopCase {
 
 	@Test
 	void objectOfACallbackIsDerivedAgainDespiteAPendingChange() {
-		assertRefreshed(() -> {
+		assertWarnedWith("rival,own:called:0", () -> {
 			Tagged tagged = find(Tagged.class, 1);
 			tagged.note = "called";
 			otherHolder("update file set text = 'rival'");
 			locked(() -> tagged.tags.add("own"));
+		});
+	}
+
+	@Test
+	void remedyForThatWarningHelps() {
+		assertRefreshed(() -> {
+			Tagged tagged = find(Tagged.class, 1);
+			otherHolder("update file set text = 'rival'");
+			locked(() -> {
+				tagged.note = "called";
+				tagged.tags.add("own");
+			});
 		});
 		assertThat(rows(allRows())).containsExactly("rival,own:called:0");
 	}
 
 	@Test
 	void changeThatUndoesAnOwnWriteIsNotOverwritten() {
-		assertRefreshed(() -> {
+		assertWarnedWith("Bcd:second:1", () -> {
 			Tagged tagged = find(Tagged.class, 1);
 			transaction(() -> {
 				tagged.note = "first";
@@ -134,21 +145,51 @@ class CallbackTests extends OwnShopCase {
 			otherHolder("update file set text = 'Bcd'");
 			locked(() -> tagged.count++);
 		});
-		assertThat(rows(allRows())).containsExactly("Bcd:second:1");
 	}
 
-	@ParameterizedTest
-	@NullSource
-	@ValueSource(strings = "called")
-	void changeOfTheCallerToAnObjectOfACallbackIsKept(String note) {
-		assertRefreshed(() -> {
+	@Test
+	void simpleValueThatTheCallerHasSetIsPutBack() {
+		assertThat(assertRefreshed(() -> {
+			Order order = find(Order.class, 1);
+			order.available = false;
+			otherHolder("update file set count = 5");
+			locked(() -> see(order.available + ":" + order.count));
+		})).containsExactly("false:5");
+	}
+
+	@Test
+	void editThatTheCallbacksOverwriteIsWarnedOf() {
+		assertThat(run(true, () -> {
 			Tagged tagged = find(Tagged.class, 1);
-			tagged.note = note;
 			tagged.tags.add("own");
 			otherHolder("update file set count = 5");
 			locked(() -> tagged.count++);
+		}).warnings()).singleElement().asString().contains("have overwritten", "Tagged.tags");
+	}
+
+	@Test
+	void conflictKeepsTheCallbacksFromRunning() {
+		Outcome outcome = run(true, () -> {
+			Patient patient = find(Patient.class, 1);
+			patient.note = "called";
+			otherHolder("update file set note = 'rival', count = 5");
+			locked(() -> see(patient.loads + patient.note + patient.count));
 		});
-		assertThat(rows(allRows())).containsExactly("Bcd,own:" + note + ":6");
+		assertThat(outcome.seen()).containsExactly("1called5");
+		assertThat(outcome.warnings()).singleElement().asString().contains("in the same attribute");
+	}
+
+	@Test
+	void pendingValueBehindASetterIsNeverDecrypted() {
+		Outcome outcome = run(true, () -> {
+			Secret secret = find(Secret.class, 1);
+			secret.setText("Own");
+			otherHolder("update file set count = 5");
+			locked(() -> see(secret.getCount()));
+		});
+		assertThat(outcome.isRefusedOptimistically()).as("%s", outcome).isTrue();
+		assertThat(outcome.failure()).hasMessageContaining("Secret.text");
+		assertThat(outcome.rows()).containsExactly("Bcd:null:5");
 	}
 
 	@Test
@@ -191,18 +232,6 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
-	void objectInWhichAChangeCanHideIsWarnedOf() {
-		Outcome outcome = run(true, () -> {
-			Drafted drafted = find(Drafted.class, 1);
-			drafted.note = "called";
-			otherHolder("update file set text = 'rival'");
-			locked(() -> see(drafted.draft.get(0)));
-		});
-		assertThat(outcome.seen()).containsExactly("rival");
-		assertThat(outcome.warnings()).singleElement().asString().contains("may have lost a change", "Drafted.draft");
-	}
-
-	@Test
 	void transientFieldsThatDoNotDependOnTheChangeHinderNoWrite() {
 		assertRefreshed(() -> {
 			Aggregate aggregate = find(Aggregate.class, 1);
@@ -230,14 +259,13 @@ class CallbackTests extends OwnShopCase {
 
 	@Test
 	void holderThatCommitsAfterTheFirstWriteOfTheCallerIsNotTakenForTheCaller() {
-		assertRefreshed(() -> transaction(() -> {
+		assertWarnedWith("rival,own:called:0", () -> transaction(() -> {
 			Tagged tagged = find(Tagged.class, 1);
 			this.shop.jdbc().execute("select txid_current()");
 			tagged.note = "called";
 			otherHolder("update file set text = 'rival'");
 			locked(() -> tagged.tags.add("own"));
 		}));
-		assertThat(rows(allRows())).containsExactly("rival,own:called:0");
 	}
 
 	@Test
@@ -303,6 +331,16 @@ class CallbackTests extends OwnShopCase {
 			locked(() -> numbered.count++);
 		});
 		assertThat(outcome.rows()).containsExactly("paid:No. 1:6");
+	}
+
+	/** The caller might have edited the list, in a way that does not show. */
+	private void assertWarnedWith(String row, Runnable program) {
+		Outcome outcome = run(true, program);
+		assertThat(outcome.failure()).isNull();
+		assertThat(outcome.warnings()).singleElement()
+			.asString()
+			.contains("may have left a wrong value", "Tagged.tags");
+		assertThat(outcome.rows()).containsExactly(row);
 	}
 
 	private void assertRefusedWith(String row, Runnable program) {
@@ -390,11 +428,11 @@ class CallbackTests extends OwnShopCase {
 	@Table(name = "file")
 	static class Tagged extends File {
 
-		final transient List<String> tags = new ArrayList<>();
+		transient List<String> tags = new ArrayList<>();
 
 		@PostLoad
 		void parse() {
-			this.tags.addAll(List.of(StringUtils.commaDelimitedListToStringArray(this.text)));
+			this.tags = new ArrayList<>(List.of(StringUtils.commaDelimitedListToStringArray(this.text)));
 		}
 
 		@PreUpdate
@@ -413,9 +451,16 @@ class CallbackTests extends OwnShopCase {
 
 		final transient List<String> events = new ArrayList<>();
 
+		/** Its element contains itself, and so has no hash code. */
+		final transient Set<Object> cycle = new TreeSet<>((first, second) -> 0);
+
 		transient boolean isNew = true;
 
 		transient String comment;
+
+		Aggregate() {
+			this.cycle.add(List.of(this.cycle));
+		}
 
 		@PostLoad
 		void loaded() {
@@ -424,15 +469,50 @@ class CallbackTests extends OwnShopCase {
 
 	}
 
-	@Entity(name = "Drafted")
+	/** Decrypts in place, and has property access. */
+	@Entity(name = "Secret")
 	@Table(name = "file")
-	static class Drafted extends File {
+	static class Secret {
 
-		transient List<StringBuilder> draft;
+		private long id;
+
+		private String text;
+
+		private int count;
+
+		@Id
+		long getId() {
+			return this.id;
+		}
+
+		void setId(long id) {
+			this.id = id;
+		}
+
+		String getText() {
+			return this.text;
+		}
+
+		void setText(String text) {
+			this.text = text;
+		}
+
+		int getCount() {
+			return this.count;
+		}
+
+		void setCount(int count) {
+			this.count = count;
+		}
 
 		@PostLoad
-		void parse() {
-			this.draft = new ArrayList<>(List.of(new StringBuilder(this.text)));
+		void decrypt() {
+			this.text = shift(this.text, -1);
+		}
+
+		@PreUpdate
+		void encrypt() {
+			this.text = shift(this.text, 1);
 		}
 
 	}

@@ -14,6 +14,7 @@ import jakarta.persistence.ElementCollection;
 import jakarta.persistence.Entity;
 import jakarta.persistence.Id;
 import jakarta.persistence.JoinColumn;
+import jakarta.persistence.ManyToOne;
 import jakarta.persistence.MappedSuperclass;
 import jakarta.persistence.Table;
 import org.hibernate.Hibernate;
@@ -35,7 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SkippedEntityTests {
 
 	private static final String TABLES = """
-			create table wallet (id bigint primary key, balance int, note text, code text, revision int, stamp timestamp);
+			create table wallet (id bigint primary key, balance int, note text, code text, revision int,
+			    stamp timestamp, partner_id bigint);
 			create table coins (wallet_id bigint, amount int);
 			create function touch() returns trigger language plpgsql as $$
 			begin
@@ -167,6 +169,24 @@ class SkippedEntityTests {
 		}
 
 		@Test
+		void lookupDoesNotTakeOverWhatTheMethodHasWrittenItself() {
+			assertPassesWith(List.of("97:null:{5}", "100:null:{}"), race(NOBODY, (wallet) -> {
+				this.shop.jdbc().update("update wallet set balance = balance - 3 where id = 1");
+				find(Wallet.class, 1).balance -= 3;
+			}));
+		}
+
+		@Test
+		void entityThatIsReachedThroughALookupCanBeWritten() {
+			assertThat(run(true, () -> {
+				transaction(() -> this.shop.jdbc().update("update wallet set partner_id = 2 where id = 1"));
+				read(Wallet.class);
+				otherHolder("update wallet set balance = 107");
+				locked(() -> transaction(() -> find(Wallet.class, 1).partner.balance += 10));
+			}).rows()).endsWith("117:null:{}");
+		}
+
+		@Test
 		void ownDeletionOfElementsAfterALookupIsNoRival() {
 			Outcome outcome = run(true, race(NOBODY, (wallet) -> {
 				find(Wallet.class, 1);
@@ -202,6 +222,15 @@ class SkippedEntityTests {
 		}
 
 		@Test
+		void fetchedCollectionDoesNotReplaceTheRowsOfAnotherHolder() {
+			assertRefusedWith("100:null:{5,7}", () -> {
+				transaction(() -> query("from Wallet w join fetch w.coins", Wallet.class));
+				otherHolder("insert into coins values (1, 7)");
+				locked(() -> transaction(() -> find(Wallet.class, 1).coins.add(9)));
+			});
+		}
+
+		@Test
 		void otherColumnIsNotOverwrittenByAnEarlyFlush() {
 			assertRefusedWith("100:rival:{5}", race("update wallet set note = 'rival'", (wallet) -> {
 				wallet.balance += 10;
@@ -233,15 +262,14 @@ class SkippedEntityTests {
 
 		@Test
 		void dynamicUpdateFailsOnlyForTheChangedColumn() {
-			Runnable note = () -> {
+			assertRefusedWith("107:own:{5}", () -> {
 				Purse purse = read(Purse.class);
 				otherHolder("update wallet set balance = 107");
 				locked(Call.NO_TRANSACTION, () -> {
 					transaction(() -> purse.note = "own");
 					transaction(() -> purse.balance += 10);
 				});
-			};
-			assertRefusedWith("107:own:{5}", note);
+			});
 		}
 
 		@Test
@@ -357,6 +385,9 @@ class SkippedEntityTests {
 	@Entity(name = "Wallet")
 	@SQLRestriction("note is distinct from 'closed'")
 	static class Wallet extends Money {
+
+		@ManyToOne
+		Wallet partner;
 
 		@ElementCollection
 		@CollectionTable(name = "coins", joinColumns = @JoinColumn(name = "wallet_id"))

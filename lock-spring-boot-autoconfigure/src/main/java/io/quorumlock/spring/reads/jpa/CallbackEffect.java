@@ -84,11 +84,6 @@ final class CallbackEffect {
 		}
 	}
 
-	/** Returns the value that a transient field had before the callbacks of the load. */
-	TransientValue initial(int position) {
-		return this.initial.get(position);
-	}
-
 	/** Returns the value that the callbacks have left in a transient field. */
 	TransientValue derived(int position) {
 		return this.derived.get(position);

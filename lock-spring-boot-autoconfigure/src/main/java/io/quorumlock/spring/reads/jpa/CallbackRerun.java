@@ -1,21 +1,26 @@
 package io.quorumlock.spring.reads.jpa;
 
+import java.lang.reflect.Field;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.persister.entity.EntityPersister;
+import org.hibernate.type.Type;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Runs the {@code @PostLoad} callbacks of an entity that a refresh has changed. They
- * expect a freshly loaded entity, so the caller's pending changes are set aside while
- * they run. The result is that of a caller who has loaded the entity after the other
- * holder.
+ * expect a freshly loaded entity, so the caller's pending values are set aside while they
+ * run. The result is that of a caller who has loaded the entity after the other holder.
  * <p>
- * The caller's change to a transient field is put back if the callbacks derive the same
- * value as before. If they derive another one, nothing tells which of the two is right.
- * The call is then warned, and an entity with a pending change cannot be saved.
+ * Only an immutable value in a field is set aside, because a callback may keep a
+ * reference to any other value, and a setter may have side effects. The call is warned if
+ * the callbacks may have met a change that has stayed in place. If they have certainly
+ * overwritten one, an entity with a pending change cannot be saved.
  */
 final class CallbackRerun {
 
@@ -63,24 +68,36 @@ final class CallbackRerun {
 		Object entity = this.loaded.entity();
 		Object[] values = this.type.getValues(entity);
 		List<EntityAttribute> aside = this.loaded.row().keySet().stream().filter(this::canBeSetAside).toList();
+		Map<String, BooleanSupplier> inPlace = new LinkedHashMap<>();
+		this.pending.stream()
+			.filter((each) -> !canBeSetAside(each) && !each.type().isAssociationType())
+			.forEach((each) -> inPlace.put(each.path(),
+					this.refresh.watch(each.type(), each.in(values), () -> this.loaded.current(each))));
 		try {
-			aside.forEach(this::setAside);
-			IntStream.range(0, this.before.size()).forEach(this::reset);
+			aside.forEach((each) -> each.set(entity, this.entry, this.loaded.row().get(each)));
 			LoadCallbacks.run(this.refresh.session(), entity, this.entry);
 		}
 		finally {
 			aside.forEach((each) -> this.type.setValue(entity, each.position(), each.in(values)));
 		}
+		inPlace.entrySet()
+			.stream()
+			.filter((each) -> each.getValue().getAsBoolean())
+			.forEach((each) -> overwritten(each.getKey()));
 		for (int i = 0; i < this.before.size(); i++) {
 			settle(i, aside.size() == this.pending.size());
 		}
 	}
 
-	/** A callback may add to a field, or may fill it only if it is empty. */
-	private void reset(int field) {
-		if (this.effect != null && this.effect.hasSet(field) && this.before.get(field).isTransparent()) {
-			this.effect.initial(field).restore(this.loaded.entity());
-		}
+	private boolean canBeSetAside(EntityAttribute attribute) {
+		Type kind = attribute.type();
+		return attribute.parent() == null && !kind.isMutable() && !kind.isAssociationType()
+				&& this.type.getAttributeMapping(attribute.position())
+					.getPropertyAccess()
+					.getGetter()
+					.getMember() instanceof Field
+				&& EntityAttribute.isFetched(this.loaded.loaded(attribute))
+				&& this.pending.stream().anyMatch((each) -> each.path().equals(attribute.path()));
 	}
 
 	/**
@@ -90,42 +107,32 @@ final class CallbackRerun {
 	private void settle(int field, boolean fresh) {
 		TransientValue former = this.before.get(field);
 		TransientValue present = TransientValue.of(former.field(), this.loaded.entity());
-		boolean derived = this.effect != null && this.effect.hasSet(field);
-		if (present.isLike(former) || (fresh && !mayBeEdited(field))) {
-			if (derived && !former.isTransparent() && !this.pending.isEmpty()) {
-				this.refresh.findings().outdated(reason("may have lost a change to ", former), REMEDY);
+		boolean changed = !present.isLike(former);
+		TransientValue derived = (this.effect != null && this.effect.hasSet(field)) ? this.effect.derived(field) : null;
+		if (changed && mayBeEdited(field)) {
+			if (derived != null && derived.isSimple() && present.isLike(derived)) {
+				// The field does not depend on what the other holder has changed
+				former.restore(this.loaded.entity());
+			}
+			else {
+				overwritten(former.field().getName());
 			}
 		}
-		else if (this.effect != null && derived && present.isLike(this.effect.derived(field))) {
-			// The field does not depend on what the other holder has changed
-			former.restore(this.loaded.entity());
-		}
-		else {
-			report(reason("have overwritten ", former));
+		else if ((changed && !fresh)
+				|| (derived != null && (mayBeEdited(field) || (!former.isSimple() && !this.pending.isEmpty())))) {
+			this.refresh.findings()
+				.outdated(reason("may have left a wrong value in ", former.field().getName()), REMEDY);
 		}
 	}
 
-	private String reason(String outcome, TransientValue field) {
+	private String reason(String outcome, String field) {
 		return "its caller has changed an entity whose row has changed too, and the @PostLoad callbacks " + outcome
-				+ this.type.getEntityName() + "." + field.field().getName();
-	}
-
-	private boolean canBeSetAside(EntityAttribute attribute) {
-		return attribute.parent() == null
-				&& this.pending.stream().anyMatch((each) -> each.path().equals(attribute.path()));
-	}
-
-	private void setAside(EntityAttribute attribute) {
-		if (attribute.type().isAssociationType()) {
-			this.type.setValue(this.loaded.entity(), attribute.position(), this.loaded.loaded(attribute));
-		}
-		else {
-			attribute.set(this.loaded.entity(), this.entry, this.loaded.row().get(attribute));
-		}
+				+ this.type.getEntityName() + "." + field;
 	}
 
 	@SuppressWarnings("ReferenceEquality")
-	private void report(String reason) {
+	private void overwritten(String field) {
+		String reason = reason("have overwritten ", field);
 		this.refresh.findings().outdated(reason, REMEDY);
 		if (!this.pending.isEmpty()) {
 			// The method may read the entity again, which gives it another entry

@@ -69,9 +69,13 @@ record CollectionQuery(RefreshContext refresh, CollectionPersister role, Hiberna
 		return updates;
 	}
 
-	/** Compares a collection without updating it. */
+	/**
+	 * Compares a collection without updating it. One that may be a part is compared only
+	 * if its next write would replace all rows.
+	 */
 	boolean isKnownToDiffer(LoadedCollection collection) {
-		Map<EntityKey, List<Element>> found = collection.baseline().whole()
+		boolean matters = collection.baseline().whole() || collection.elements().collection().needsRecreate(this.role);
+		Map<EntityKey, List<Element>> found = matters
 				? read(List.of(collection), collection.saved().size() + FURTHER_ROWS, true) : null;
 		return found != null && collection.differs(found.getOrDefault(collection.owner(), List.of()));
 	}

@@ -81,11 +81,13 @@ final class EntityUpdate {
 			.stream()
 			.filter(this.loaded::hasPendingChange)
 			.toList();
-		List<EntityAttribute> taken = outdated.stream()
-			.filter((each) -> isFromOtherHolder(each) && !this.loaded.hasPendingChange(each))
-			.toList();
+		List<EntityAttribute> changed = outdated.stream().filter(this::isFromOtherHolder).toList();
+		// No row agrees with both sides of a conflict
+		if (changed.stream().anyMatch(this.loaded::hasPendingChange)) {
+			return null;
+		}
 		CallbackRerun planned = new CallbackRerun(this.refresh, this.loaded, pending);
-		return (planned.isUntouched() || !new OwnWrites(this.refresh, this.loaded).excludeFrom(taken).isEmpty())
+		return (planned.isUntouched() || !new OwnWrites(this.refresh, this.loaded).excludeFrom(changed).isEmpty())
 				? planned : null;
 	}
 

@@ -73,9 +73,7 @@ final class HistoryListeners {
 				(RefreshEvent event) -> SessionHistory.of(event.getSession()).endLoad(event));
 		GuardedListener.prepend(events, EventType.POST_LOAD, (PostLoadEvent event) -> loaded(event, shared));
 		GuardedListener.append(events, EventType.POST_LOAD, (PostLoadEvent event) -> calledBack(event, shared));
-		GuardedListener.prepend(events, EventType.AUTO_FLUSH,
-				(AutoFlushEvent event) -> SessionHistory.of(event.getSession())
-					.ifPostponed((entities) -> entities.beforeQuery(event.getQuerySpaces())));
+		GuardedListener.prepend(events, EventType.AUTO_FLUSH, HistoryListeners::querying);
 		GuardedListener.append(events, EventType.MERGE, HistoryListeners::merged);
 		GuardedListener.append(events, EventType.FLUSH_ENTITY, (FlushEntityEvent event) -> flushed(event, shared));
 		GuardedListener.append(events, EventType.PRE_COLLECTION_RECREATE,
@@ -92,6 +90,14 @@ final class HistoryListeners {
 		SessionHistory history = SessionHistory.of(event.getSession());
 		history.ifPostponed((entities) -> entities.beforeLoad(event));
 		history.beginLoad(event);
+	}
+
+	/** Before Hibernate 7.2, this listener has a second method, which gets no event. */
+	private static void querying(Object argument) {
+		if (argument instanceof AutoFlushEvent event) {
+			SessionHistory.of(event.getSession())
+				.ifPostponed((entities) -> entities.beforeQuery(event.getQuerySpaces()));
+		}
 	}
 
 	private static void initializing(InitializeCollectionEvent event) {

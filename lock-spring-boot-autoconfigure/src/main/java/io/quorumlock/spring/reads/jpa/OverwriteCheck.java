@@ -48,8 +48,8 @@ final class OverwriteCheck {
 		return this.refresh;
 	}
 
-	String[] tables() {
-		return this.entry.getPersister().getPropertySpaces();
+	EntityPersister type() {
+		return this.entry.getPersister();
 	}
 
 	/**
@@ -83,7 +83,8 @@ final class OverwriteCheck {
 		compared(entity);
 		this.refreshed = entity;
 		// The refresh replaces these if they are outdated
-		collections(entity.entity(), false).forEach((each) -> this.collections.putIfAbsent(each, false));
+		collections(entity.entity(), false).filter(this::isWhole)
+			.forEach((each) -> this.collections.putIfAbsent(each, false));
 	}
 
 	/**
@@ -117,7 +118,7 @@ final class OverwriteCheck {
 	}
 
 	private boolean overwritesRow(FlushEntityEvent event) {
-		EntityPersister type = this.entry.getPersister();
+		EntityPersister type = type();
 		boolean deleted = this.entry.getStatus().isDeletedOrGone();
 		int[] dirty = event.getDirtyProperties();
 		if (type.isVersioned() || (dirty == null && !deleted)) {
@@ -144,7 +145,7 @@ final class OverwriteCheck {
 	 * Returns the loaded collections that have been edited or replaced, or the others.
 	 */
 	private Stream<PersistentCollection<?>> collections(Object entity, boolean edited) {
-		EntityPersister type = this.entry.getPersister();
+		EntityPersister type = type();
 		Object[] loaded = this.entry.getLoadedState();
 		if (loaded == null || !type.hasCollections() || type.isVersioned()) {
 			return Stream.empty();
@@ -156,6 +157,11 @@ final class OverwriteCheck {
 				found.accept(collection);
 			}
 		});
+	}
+
+	private boolean isWhole(PersistentCollection<?> collection) {
+		SessionHistory.Baseline baseline = this.refresh.history().baseline(collection);
+		return baseline != null && baseline.whole();
 	}
 
 	private boolean isOutdated(PersistentCollection<?> collection) {

@@ -1,8 +1,10 @@
 package io.quorumlock.spring.reads.jpa;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +16,7 @@ import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.event.spi.FlushEntityEvent;
 import org.hibernate.event.spi.LoadEvent;
+import org.hibernate.metamodel.mapping.PluralAttributeMapping;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +31,9 @@ final class PostponedEntities {
 	private final SessionImplementor session;
 
 	private final Map<EntityKey, OverwriteCheck> checks = new HashMap<>();
+
+	/** The tables that the present transaction has queried. */
+	private final Set<String> queried = new HashSet<>();
 
 	private boolean triedAgain;
 
@@ -45,7 +51,11 @@ final class PostponedEntities {
 				this.checks.put(key, new OverwriteCheck(refresh, entry));
 			}
 		}
-		this.triedAgain &= refresh.findings().isRunning();
+		if (!refresh.findings().isRunning()) {
+			// This refresh is the first one of its transaction
+			this.triedAgain = false;
+			this.queried.clear();
+		}
 	}
 
 	/** Notes an entity that a refresh has compared, before it takes anything over. */
@@ -61,7 +71,7 @@ final class PostponedEntities {
 	}
 
 	void beforeLoad(LoadEvent event) {
-		if (event.isAssociationFetch()) {
+		if (event.isAssociationFetch() || event.getEntityClassName() == null) {
 			return;
 		}
 		EntityPersister type = this.session.getFactory()
@@ -74,7 +84,11 @@ final class PostponedEntities {
 	}
 
 	void beforeQuery(Set<String> tables) {
-		lookUp(this.checks.values().stream().filter((each) -> Stream.of(each.tables()).anyMatch(tables::contains)));
+		if (new HibernateContext(this.session).isAtRest() && this.queried.addAll(tables)) {
+			lookUp(this.checks.values()
+				.stream()
+				.filter((each) -> Stream.of(each.type().getPropertySpaces()).anyMatch(tables::contains)));
+		}
 	}
 
 	private void lookUp(Stream<OverwriteCheck> candidates) {
@@ -85,9 +99,27 @@ final class PostponedEntities {
 		if (!this.triedAgain) {
 			this.triedAgain = true;
 			RefreshContext first = wanted.get(0).refresh();
-			new HibernateContext(this.session, first.findings()::isPostponed).refresh(first.rows(), first.findings());
+			// The refresh would take the method's own writes for those of another holder
+			if (!first.shared().tables().wereWritten(this.session, tables())) {
+				new HibernateContext(this.session, first.findings()::isPostponed).refresh(first.rows(),
+						first.findings());
+			}
 		}
 		markAsLookedUp(wanted);
+	}
+
+	/** Returns the tables of the skipped entities and of their collections. */
+	private List<String> tables() {
+		List<String> tables = new ArrayList<>();
+		this.checks.values().stream().map(OverwriteCheck::type).distinct().forEach((type) -> {
+			tables.addAll(List.of(type.getPropertySpaces()));
+			for (EntityAttribute each : EntityAttribute.allOf(type)) {
+				if (each.mapping() instanceof PluralAttributeMapping collection) {
+					tables.addAll(List.of(collection.getCollectionDescriptor().getCollectionSpaces()));
+				}
+			}
+		});
+		return tables;
 	}
 
 	/** The method reaches further entities through those that it looks up. */

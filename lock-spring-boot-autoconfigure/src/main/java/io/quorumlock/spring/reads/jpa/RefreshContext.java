@@ -164,7 +164,8 @@ record RefreshContext(SessionImplementor session, SessionHistory history, Factor
 		return () -> Stream.of(watches).anyMatch(BooleanSupplier::getAsBoolean);
 	}
 
-	private BooleanSupplier watch(Type type, @Nullable Object before, Supplier<@Nullable Object> current) {
+	/** Returns whether a value changes from now on. */
+	BooleanSupplier watch(Type type, @Nullable Object before, Supplier<@Nullable Object> current) {
 		if (!EntityAttribute.isFetched(before)) {
 			return () -> false;
 		}

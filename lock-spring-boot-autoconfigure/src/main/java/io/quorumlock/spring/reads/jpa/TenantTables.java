@@ -4,6 +4,7 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +51,11 @@ final class TenantTables {
 			join pg_namespace n on nspname = name join pg_class on relnamespace = n.oid and relname = ?
 			order by rank limit 1""";
 
+	/** Each statement that writes to a table or a view keeps this lock on it. */
+	private static final String WRITTEN = """
+			select 1 from pg_locks join pg_class t on t.oid = relation
+			where pid = pg_backend_pid() and mode = 'RowExclusiveLock' and relname = any(?::text[])""";
+
 	private static final Pattern SETTING = Pattern.compile("(?i)current_setting\\s*\\(\\s*'([^']+)'");
 
 	/** A name with an optional schema before it, as opposed to a subselect. */
@@ -74,6 +80,22 @@ final class TenantTables {
 	 */
 	boolean hideRows(SessionImplementor session, String[] tables) {
 		return Stream.of(tables).anyMatch((table) -> describe(session, table).hidesRows());
+	}
+
+	/** Returns whether the running transaction is known to have written to any table. */
+	boolean wereWritten(SessionImplementor session, List<String> tables) {
+		Object[] names = tables.stream()
+			.filter((each) -> describe(session, each).known())
+			.map(TenantTables::plainName)
+			.toArray();
+		return names.length > 0 && session.doReturningWork((connection) -> {
+			try (PreparedStatement statement = connection.prepareStatement(WRITTEN)) {
+				statement.setArray(1, connection.createArrayOf("text", names));
+				try (ResultSet row = statement.executeQuery()) {
+					return row.next();
+				}
+			}
+		});
 	}
 
 	/** Asks again, because a migration may have added a policy or a schema. */

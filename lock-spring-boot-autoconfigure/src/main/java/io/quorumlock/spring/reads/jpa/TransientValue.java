@@ -5,11 +5,9 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Date;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
 
 import jakarta.persistence.Id;
 import org.hibernate.persister.entity.EntityPersister;
@@ -22,13 +20,9 @@ import org.springframework.util.ReflectionUtils;
  * What a field of an entity that Hibernate does not store has held at some moment. The
  * application's callbacks keep in such fields what they derive from the row.
  *
- * @param content a copy of the value if that is a small collection, and otherwise the
- * value itself
+ * @param size the size of a collection or a map, and otherwise 0
  */
-record TransientValue(Field field, @Nullable Object value, @Nullable Object content) {
-
-	/** A larger collection may be a shared cache, which each load would have to copy. */
-	private static final int MAX_SIZE = 100;
+record TransientValue(Field field, @Nullable Object value, int size) {
 
 	static List<Field> fieldsOf(EntityPersister type) {
 		List<String> mapped = new ArrayList<>(List.of(type.getPropertyNames()));
@@ -47,58 +41,37 @@ record TransientValue(Field field, @Nullable Object value, @Nullable Object cont
 
 	static TransientValue of(Field field, Object entity) {
 		Object value = ReflectionUtils.getField(field, entity);
-		return new TransientValue(field, value, (value != null) ? contentOf(value) : null);
+		return new TransientValue(field, value, sizeOf(value));
 	}
 
-	private static Object contentOf(Object value) {
+	/** Each load comes here, so this must not run any code of the application. */
+	private static int sizeOf(@Nullable Object value) {
 		// A nested class can be a view, which would load a lazy collection
-		if (!value.getClass().getName().startsWith("java.util.") || value.getClass().isMemberClass()) {
-			return value;
+		if (value == null || !value.getClass().getName().startsWith("java.util.") || value.getClass().isMemberClass()) {
+			return 0;
 		}
-		if (value instanceof Collection<?> elements && elements.size() <= MAX_SIZE) {
-			return (value instanceof Set) ? new LinkedHashSet<>(elements) : new ArrayList<>(elements);
+		if (value instanceof Collection<?> elements) {
+			return elements.size();
 		}
-		return (value instanceof Map<?, ?> map && map.size() <= MAX_SIZE) ? new LinkedHashMap<>(map) : value;
+		return (value instanceof Map<?, ?> map) ? map.size() : 0;
 	}
 
-	/**
-	 * The equals method of the application is not asked, as it may look only at a key.
-	 */
+	/** Returns whether nothing shows a change between the two moments. */
 	boolean isLike(TransientValue other) {
-		return this.content == other.content || (this.content != null
-				&& this.content.getClass().getName().startsWith("java.") && this.content.equals(other.content));
+		return (this.value == other.value && this.size == other.size)
+				|| (isSimple() && Objects.equals(this.value, other.value));
 	}
 
 	/** Returns {@code false} for an object in which a change can go unnoticed. */
-	boolean isTransparent() {
-		Object parts = (this.content instanceof Map<?, ?> map) ? map.values() : this.content;
-		return isSimple(this.value) || (this.content != this.value && parts instanceof Collection<?> elements
-				&& elements.stream().allMatch(TransientValue::isSimple));
-	}
-
-	private static boolean isSimple(@Nullable Object value) {
+	boolean isSimple() {
 		// Spring also counts the mutable kinds of text, number and time as simple
-		return value == null || (BeanUtils.isSimpleValueType(value.getClass()) && !(value instanceof Appendable
-				|| value instanceof Date || value.getClass().getName().startsWith("java.util.concurrent.atomic.")));
+		return this.value == null || (BeanUtils.isSimpleValueType(this.value.getClass())
+				&& !(this.value instanceof Appendable || this.value instanceof Date
+						|| this.value.getClass().getName().startsWith("java.util.concurrent.atomic.")));
 	}
 
-	/** Gives the field this value again, and a collection its former elements. */
-	@SuppressWarnings("unchecked")
 	void restore(Object entity) {
-		if (!Modifier.isFinal(this.field.getModifiers())) {
-			ReflectionUtils.setField(this.field, entity, this.value);
-		}
-		if (isLike(of(this.field, entity))) {
-			return;
-		}
-		if (this.value instanceof Collection<?> target && this.content instanceof Collection<?> elements) {
-			target.clear();
-			((Collection<Object>) target).addAll(elements);
-		}
-		else if (this.value instanceof Map<?, ?> target && this.content instanceof Map<?, ?> entries) {
-			target.clear();
-			((Map<Object, Object>) target).putAll(entries);
-		}
+		ReflectionUtils.setField(this.field, entity, this.value);
 	}
 
 }
