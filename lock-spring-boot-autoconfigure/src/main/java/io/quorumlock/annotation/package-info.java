@@ -75,19 +75,17 @@
  * <li>A change that has not been flushed is kept. What a {@code @PostLoad} callback has
  * changed, such as a decrypted attribute, does not count as one.
  * <li>Before the callbacks run again, the attributes are reset to the row, but transient
- * fields are not. A pending change stays in place if it is a change to a mutable value,
- * to an association or to an attribute with property access. The library warns if the
- * callbacks may have met such a change, or the caller's change to a transient field. If
- * they have overwritten it, and the entity has a pending change, the transaction fails.
- * Without a pending change, an edit within an object in a transient field is noticed only
- * if it changes the size of a collection.
+ * fields and the edits of collections are not. If the callbacks overwrite a transient
+ * field that the caller has changed, the library warns. If the entity also has a pending
+ * change, the transaction fails. An edit within an object in a transient field is noticed
+ * only if it changes the size of a collection.
  * <li>The callbacks do not run if both sides have changed the same attribute. If the
  * caller has changed the entity, they do not run either for a difference that the request
  * may have caused itself, and the library warns if they may matter. After an own write,
- * that applies to times, to columns with a {@code @ColumnTransformer}, and to those that
- * a trigger of PostgreSQL assigns. It also applies to a row that the running transaction
- * has updated with SQL on PostgreSQL. Such differences do not fail the write of a skipped
- * entity either.
+ * that applies to times, to defaults, to columns with a {@code @ColumnTransformer}, and
+ * to those that a trigger of PostgreSQL assigns. On PostgreSQL, it also applies to a row
+ * that the running transaction has updated only with SQL. Such differences do not fail
+ * the write of a skipped entity either.
  * <li>If the request has written a row, a time in it that Hibernate never updates is
  * taken for the work of a trigger. It is copied without the callbacks.
  * <li>A difference that the type of the column explains, such as a rounded time, is no

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import jakarta.persistence.Column;
+import jakarta.persistence.Embeddable;
 import jakarta.persistence.Entity;
 import jakarta.persistence.EntityListeners;
 import jakarta.persistence.Id;
@@ -30,7 +31,7 @@ class CallbackTests extends OwnShopCase {
 
 	CallbackTests() {
 		super(onPostgres(Patient.class, Order.class, Logged.class, Numbered.class, Tagged.class, Aggregate.class,
-				Secret.class),
+				Secret.class, Wrapped.class, Guarded.class),
 				"create table file (id bigint primary key, text text, note text, count int, stamp timestamp, qty int)",
 				"""
 						create function stamp() returns trigger language plpgsql
@@ -101,13 +102,12 @@ class CallbackTests extends OwnShopCase {
 
 	@Test
 	void pendingChangeIsSetAsideWhileTheCallbacksRun() {
-		assertThat(assertRefreshed(() -> {
+		assertWarnedWith("paid:false:1", () -> {
 			Order order = find(Order.class, 1);
 			order.text = "paid";
-			otherHolder("update file set qty = 0, note = 'rival'");
-			locked(() -> see(order.savedText + ":" + order.available));
-		})).containsExactly("Bcd:false");
-		assertThat(rows(allRows())).containsExactly("paid:rival:1");
+			otherHolder("update file set qty = 0");
+			locked(() -> order.note = String.valueOf(order.available));
+		});
 	}
 
 	@Test
@@ -148,16 +148,6 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
-	void simpleValueThatTheCallerHasSetIsPutBack() {
-		assertThat(assertRefreshed(() -> {
-			Order order = find(Order.class, 1);
-			order.available = false;
-			otherHolder("update file set count = 5");
-			locked(() -> see(order.available + ":" + order.count));
-		})).containsExactly("false:5");
-	}
-
-	@Test
 	void editThatTheCallbacksOverwriteIsWarnedOf() {
 		assertThat(run(true, () -> {
 			Tagged tagged = find(Tagged.class, 1);
@@ -181,14 +171,24 @@ class CallbackTests extends OwnShopCase {
 
 	@Test
 	void pendingValueBehindASetterIsNeverDecrypted() {
-		Outcome outcome = run(true, () -> {
+		assertRefreshed(() -> {
 			Secret secret = find(Secret.class, 1);
 			secret.setText("Own");
 			otherHolder("update file set count = 5");
-			locked(() -> see(secret.getCount()));
+			locked(() -> secret.setCount(secret.getCount() + 1));
+		});
+		assertThat(rows(allRows())).containsExactly("Pxo:null:6");
+	}
+
+	@Test
+	void fieldThatMayReferToAnObjectThatWasSetAsideIsNotUsedForAWrite() {
+		Outcome outcome = run(true, () -> {
+			Wrapped wrapped = find(Wrapped.class, 1);
+			wrapped.texts.note = "called";
+			otherHolder("update file set count = 5");
+			locked(() -> wrapped.alias.text = "paid");
 		});
 		assertThat(outcome.isRefusedOptimistically()).as("%s", outcome).isTrue();
-		assertThat(outcome.failure()).hasMessageContaining("Secret.text");
 		assertThat(outcome.rows()).containsExactly("Bcd:null:5");
 	}
 
@@ -204,8 +204,8 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
-	void entityThatTheRequestHasCreatedMayHaveSuchAChangeToo() {
-		assertRefusedWith("rival:null:0", () -> {
+	void entityThatTheRequestHasCreatedGetsItsCallbacksToo() {
+		assertWarnedWith("rival:called:1", () -> {
 			given("delete from file");
 			Tagged tagged = new Tagged();
 			transaction(() -> this.entities.persist(tagged));
@@ -233,7 +233,7 @@ class CallbackTests extends OwnShopCase {
 
 	@Test
 	void transientFieldsThatDoNotDependOnTheChangeHinderNoWrite() {
-		assertRefreshed(() -> {
+		assertWarnedWith("Bcd:called:6", () -> {
 			Aggregate aggregate = find(Aggregate.class, 1);
 			aggregate.note = "called";
 			aggregate.events.add("called");
@@ -241,7 +241,6 @@ class CallbackTests extends OwnShopCase {
 			otherHolder("update file set count = 5");
 			locked(() -> aggregate.count++);
 		});
-		assertThat(rows(allRows())).containsExactly("Bcd:called:6");
 	}
 
 	@Test
@@ -280,13 +279,21 @@ class CallbackTests extends OwnShopCase {
 
 	@Test
 	void cipherTextOfAnotherHolderIsDecryptedDespiteAPendingChange() {
-		assertThat(assertRefreshed(() -> {
+		assertWarnedWith("Xyz:called Wxy:0", () -> {
 			Patient patient = find(Patient.class, 1);
-			patient.note = "called";
+			patient.note = "called ";
 			otherHolder("update file set text = 'Xyz'");
-			locked(() -> see(patient.text));
-		})).containsExactly("Wxy");
-		assertThat(rows(allRows())).containsExactly("Xyz:called:0");
+			locked(() -> patient.note += patient.text);
+		});
+	}
+
+	@Test
+	void callbackThatFillsAFieldOnlyOnceIsWarnedOf() {
+		assertThat(run(true, () -> {
+			Guarded guarded = find(Guarded.class, 1);
+			otherHolder("update file set text = 'rival'");
+			locked(() -> see(guarded.tags));
+		}).warnings()).singleElement().asString().contains("Guarded.tags", "replace that field");
 	}
 
 	@Test
@@ -333,13 +340,11 @@ class CallbackTests extends OwnShopCase {
 		assertThat(outcome.rows()).containsExactly("paid:No. 1:6");
 	}
 
-	/** The caller might have edited the list, in a way that does not show. */
+	/** The caller might have edited a transient field in a way that does not show. */
 	private void assertWarnedWith(String row, Runnable program) {
 		Outcome outcome = run(true, program);
 		assertThat(outcome.failure()).isNull();
-		assertThat(outcome.warnings()).singleElement()
-			.asString()
-			.contains("may have left a wrong value", "Tagged.tags");
+		assertThat(outcome.warnings()).singleElement().asString().contains("may not fit both changes");
 		assertThat(outcome.rows()).containsExactly(row);
 	}
 
@@ -514,6 +519,50 @@ class CallbackTests extends OwnShopCase {
 		void encrypt() {
 			this.text = shift(this.text, 1);
 		}
+
+	}
+
+	@Entity(name = "Guarded")
+	@Table(name = "file")
+	static class Guarded extends File {
+
+		transient List<String> tags;
+
+		@PostLoad
+		void parse() {
+			if (this.tags == null) {
+				this.tags = List.of(this.text);
+			}
+		}
+
+	}
+
+	@Entity(name = "Wrapped")
+	@Table(name = "file")
+	static class Wrapped {
+
+		@Id
+		long id;
+
+		int count;
+
+		Texts texts;
+
+		transient Texts alias;
+
+		@PostLoad
+		void bind() {
+			this.alias = this.texts;
+		}
+
+	}
+
+	@Embeddable
+	static class Texts {
+
+		String text;
+
+		String note;
 
 	}
 

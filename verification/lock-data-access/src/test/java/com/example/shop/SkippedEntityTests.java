@@ -19,6 +19,7 @@ import jakarta.persistence.MappedSuperclass;
 import jakarta.persistence.Table;
 import org.hibernate.Hibernate;
 import org.hibernate.annotations.ColumnTransformer;
+import org.hibernate.annotations.DynamicInsert;
 import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.SQLRestriction;
 import org.junit.jupiter.api.Nested;
@@ -36,8 +37,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SkippedEntityTests {
 
 	private static final String TABLES = """
-			create table wallet (id bigint primary key, balance int, note text, code text, revision int,
-			    stamp timestamp, partner_id bigint);
+			create table wallet (id bigint primary key, balance int, note text default 'new', code text,
+			    revision int, stamp timestamp, partner_id bigint);
 			create table coins (wallet_id bigint, amount int);
 			create function touch() returns trigger language plpgsql as $$
 			begin
@@ -303,6 +304,19 @@ class SkippedEntityTests {
 		}
 
 		@Test
+		void defaultOfAColumnIsNoRival() {
+			assertPassesWith(List.of("100:null:{5}", "100:null:{}", "10:own:{}"), () -> {
+				Purse purse = new Purse();
+				purse.id = 3;
+				transaction(() -> this.entities.persist(purse));
+				locked(() -> transaction(() -> {
+					purse.balance += 10;
+					purse.note = "own";
+				}));
+			});
+		}
+
+		@Test
 		void writeAfterTheCallIsNotChecked() {
 			assertPassesWith(List.of("1:null:{5}", "107:null:{}"), () -> {
 				Wallet wallet = read(Wallet.class);
@@ -398,6 +412,7 @@ class SkippedEntityTests {
 
 	@Entity(name = "Purse")
 	@Table(name = "wallet")
+	@DynamicInsert
 	@DynamicUpdate
 	static class Purse extends Money {
 

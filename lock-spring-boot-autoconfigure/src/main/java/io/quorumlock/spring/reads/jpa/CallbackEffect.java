@@ -95,6 +95,11 @@ final class CallbackEffect {
 				: !this.initial.get(position).isLike(derived(position));
 	}
 
+	/** Returns whether the callbacks of the load have filled an empty transient field. */
+	boolean hasCreated(int position) {
+		return hasSet(position) && this.initial.get(position).value() == null;
+	}
+
 	/** Returns the values as they were in the row. */
 	Object[] before() {
 		return this.before;

@@ -77,18 +77,15 @@ final class EntityUpdate {
 
 	/** Returns {@code null} if the callbacks must not run again. */
 	private @Nullable CallbackRerun planCallbacks(Set<EntityAttribute> outdated) {
-		List<EntityAttribute> pending = EntityAttribute.allOf(this.type)
-			.stream()
-			.filter(this.loaded::hasPendingChange)
-			.toList();
 		List<EntityAttribute> changed = outdated.stream().filter(this::isFromOtherHolder).toList();
 		// No row agrees with both sides of a conflict
 		if (changed.stream().anyMatch(this.loaded::hasPendingChange)) {
 			return null;
 		}
-		CallbackRerun planned = new CallbackRerun(this.refresh, this.loaded, pending);
-		return (planned.isUntouched() || !new OwnWrites(this.refresh, this.loaded).excludeFrom(changed).isEmpty())
-				? planned : null;
+		CallbackRerun planned = new CallbackRerun(this.refresh, this.loaded);
+		// A method that is already running may have edited what the callbacks derive
+		boolean harmless = planned.isUntouched() && !this.refresh.findings().isRunning();
+		return (harmless || !new OwnWrites(this.refresh, this.loaded).excludeFrom(changed).isEmpty()) ? planned : null;
 	}
 
 	private boolean isFromOtherHolder(EntityAttribute attribute) {

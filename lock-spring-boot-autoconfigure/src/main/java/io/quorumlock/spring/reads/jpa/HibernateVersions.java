@@ -20,11 +20,17 @@ final class HibernateVersions {
 
 	/** Returns {@code false} for an entity with {@code @DynamicUpdate}, for example. */
 	static boolean updatesWholeRows(EntityPersister type) {
-		Object dynamic = call(type, "isDynamicUpdate");
-		if (dynamic == null) {
-			dynamic = call(call(type, "getEntityMetamodel"), "isDynamicUpdate");
-		}
-		return Boolean.FALSE.equals(dynamic);
+		return Boolean.FALSE.equals(ask(type, "isDynamicUpdate"));
+	}
+
+	/** Returns whether a column whose value is {@code null} gets its default. */
+	static boolean insertsDynamically(EntityPersister type) {
+		return Boolean.TRUE.equals(ask(type, "isDynamicInsert"));
+	}
+
+	private static @Nullable Object ask(EntityPersister type, String name) {
+		Object answer = call(type, name);
+		return (answer != null) ? answer : call(call(type, "getEntityMetamodel"), name);
 	}
 
 	/** Also finds the methods of entity listeners, including those in {@code orm.xml}. */

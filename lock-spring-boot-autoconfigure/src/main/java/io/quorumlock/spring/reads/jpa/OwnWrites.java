@@ -49,7 +49,8 @@ record OwnWrites(RefreshContext refresh, LoadedEntity entity) {
 		}
 		int position = attribute.root().position();
 		if (this.entity.isComputed(attribute) || this.entity.isTime(attribute)
-				|| !type().getPropertyInsertability()[position]) {
+				|| !type().getPropertyInsertability()[position]
+				|| (this.entity.loaded(attribute) == null && HibernateVersions.insertsDynamically(type()))) {
 			return true;
 		}
 		List<SelectableMapping> columns = new ArrayList<>();

@@ -164,8 +164,7 @@ record RefreshContext(SessionImplementor session, SessionHistory history, Factor
 		return () -> Stream.of(watches).anyMatch(BooleanSupplier::getAsBoolean);
 	}
 
-	/** Returns whether a value changes from now on. */
-	BooleanSupplier watch(Type type, @Nullable Object before, Supplier<@Nullable Object> current) {
+	private BooleanSupplier watch(Type type, @Nullable Object before, Supplier<@Nullable Object> current) {
 		if (!EntityAttribute.isFetched(before)) {
 			return () -> false;
 		}

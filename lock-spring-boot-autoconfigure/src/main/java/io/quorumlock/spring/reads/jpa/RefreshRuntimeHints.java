@@ -17,7 +17,7 @@ import org.springframework.util.ClassUtils;
 public final class RefreshRuntimeHints implements RuntimeHintsRegistrar {
 
 	/** The methods that {@link HibernateVersions} calls. */
-	private static final Set<String> ASKED_BY_NAME = Set.of("isDynamicUpdate", "getEntityMetamodel",
+	private static final Set<String> ASKED_BY_NAME = Set.of("isDynamicUpdate", "isDynamicInsert", "getEntityMetamodel",
 			"getEntityCallbacks", "getCallbackRegistry", "hasRegisteredCallbacks");
 
 	@Override

@@ -82,7 +82,7 @@ final class TenantTables {
 		return Stream.of(tables).anyMatch((table) -> describe(session, table).hidesRows());
 	}
 
-	/** Returns whether the running transaction is known to have written to any table. */
+	/** Returns whether the running transaction may have written to any of the tables. */
 	boolean wereWritten(SessionImplementor session, List<String> tables) {
 		Object[] names = tables.stream()
 			.filter((each) -> describe(session, each).known())
@@ -94,6 +94,10 @@ final class TenantTables {
 				try (ResultSet row = statement.executeQuery()) {
 					return row.next();
 				}
+			}
+			catch (SQLException ex) {
+				logger.debug("Could not ask for the locks of a transaction, which has probably failed", ex);
+				return true;
 			}
 		});
 	}

@@ -4,7 +4,6 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -56,22 +55,17 @@ record TransientValue(Field field, @Nullable Object value, int size) {
 		return (value instanceof Map<?, ?> map) ? map.size() : 0;
 	}
 
-	/** Returns whether nothing shows a change between the two moments. */
+	/**
+	 * Returns whether nothing shows a change between the two moments. Only a simple
+	 * value, such as a number, is compared by its content.
+	 */
 	boolean isLike(TransientValue other) {
-		return (this.value == other.value && this.size == other.size)
-				|| (isSimple() && Objects.equals(this.value, other.value));
+		return (this.value == other.value) ? this.size == other.size
+				: isSimple() && Objects.equals(this.value, other.value);
 	}
 
-	/** Returns {@code false} for an object in which a change can go unnoticed. */
 	boolean isSimple() {
-		// Spring also counts the mutable kinds of text, number and time as simple
-		return this.value == null || (BeanUtils.isSimpleValueType(this.value.getClass())
-				&& !(this.value instanceof Appendable || this.value instanceof Date
-						|| this.value.getClass().getName().startsWith("java.util.concurrent.atomic.")));
-	}
-
-	void restore(Object entity) {
-		ReflectionUtils.setField(this.field, entity, this.value);
+		return this.value == null || BeanUtils.isSimpleValueType(this.value.getClass());
 	}
 
 }
