@@ -60,6 +60,9 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	/** Whether the thread is in a transaction whose commit this call checks. */
 	private boolean running;
 
+	/** Whether the current refresh covers any of the waiting items. */
+	private boolean catchingUp;
+
 	/** Whether the current refresh makes up for the first one. */
 	private boolean late;
 
@@ -150,7 +153,7 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 
 	/** A later refresh is still the first one for the items that are waiting. */
 	private boolean isFirstRefresh() {
-		return !this.refreshed || !this.waiting.isEmpty();
+		return !this.refreshed || this.catchingUp;
 	}
 
 	private void warnOfOutdatedData(String reason, String remedy) {
@@ -166,6 +169,7 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 
 	@Override
 	public void postponeSome(Collection<?> all, Map<?, Boolean> skipped) {
+		this.catchingUp = false;
 		withOuterCalls().forEach((each) -> {
 			if (!each.waiting.isEmpty()) {
 				all.stream().filter((item) -> !skipped.containsKey(item)).forEach(each.waiting::remove);
@@ -174,6 +178,11 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 				each.waiting.putAll(skipped);
 			}
 		});
+	}
+
+	@Override
+	public void covers(Stream<?> items) {
+		this.catchingUp = !this.waiting.isEmpty() && items.anyMatch(this::isPostponed);
 	}
 
 	@Override

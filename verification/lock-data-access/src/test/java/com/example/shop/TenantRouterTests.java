@@ -6,6 +6,7 @@ import java.util.Map;
 import javax.sql.DataSource;
 
 import com.example.shop.model.Stock;
+import org.hibernate.Session;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -65,6 +66,21 @@ class TenantRouterTests {
 			this.shop.call(Call.TRANSACTION, () -> this.shop.entities().persist(saved));
 			runAs(true, () -> this.shop.callLocked(Call.TRANSACTION, KEY, () -> this.shop.see("away")));
 			this.shop.call(Call.TRANSACTION, () -> List.of(loaded, saved).forEach(Stock::sell));
+		});
+	}
+
+	@Test
+	void entityOfAnotherTenantCausesNoWarningOfTheMethodsOwnWork() {
+		assertSold(List.of(10), () -> {
+			stock();
+			runAs(true, () -> this.shop.callLocked(Call.NO_TRANSACTION, KEY, () -> {
+				Stock created = new Stock();
+				created.id = 2;
+				this.shop.call(Call.TRANSACTION, () -> this.shop.entities().persist(created));
+				this.shop.entities().unwrap(Session.class).setReadOnly(created, true);
+				created.sell();
+				this.shop.call(Call.TRANSACTION, () -> this.shop.see("away"));
+			}));
 		});
 	}
 

@@ -41,6 +41,11 @@ final class SkippedEntities {
 		return true;
 	}
 
+	/** Returns whether an entity has not been skipped so far. */
+	boolean excludes(EntityKey key) {
+		return !this.entities.containsKey(key) && !this.refresh.outOfSight().contains(key);
+	}
+
 	/**
 	 * Ends the refresh.
 	 * @param all the entities that were due, whether they were skipped or not
