@@ -31,7 +31,7 @@ class CallbackTests extends OwnShopCase {
 
 	CallbackTests() {
 		super(onPostgres(Patient.class, Order.class, Logged.class, Numbered.class, Tagged.class, Aggregate.class,
-				Secret.class, Wrapped.class, Guarded.class),
+				Secret.class, Wrapped.class, Guarded.class, Stock.class),
 				"create table file (id bigint primary key, text text, note text, count int, stamp timestamp, qty int)",
 				"""
 						create function stamp() returns trigger language plpgsql
@@ -297,6 +297,17 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
+	void transitionThatNeedsBothChangesIsStillRecorded() {
+		assertWarnedWith("Bcd:short:8", () -> {
+			given("update file set qty = 10");
+			Stock stock = find(Stock.class, 1);
+			stock.count = 7;
+			otherHolder("update file set qty = 5");
+			locked(() -> stock.count++);
+		});
+	}
+
+	@Test
 	void cipherTextIsNeverCopiedWithoutTheCallbacks() {
 		Outcome outcome = run(true, () -> transaction(() -> {
 			Patient patient = find(Patient.class, 1);
@@ -532,6 +543,27 @@ class CallbackTests extends OwnShopCase {
 		void parse() {
 			if (this.tags == null) {
 				this.tags = List.of(this.text);
+			}
+		}
+
+	}
+
+	/** Notes the update with which more is ordered than there is. */
+	@Entity(name = "Stock")
+	@Table(name = "file")
+	static class Stock extends File {
+
+		transient boolean wasShort;
+
+		@PostLoad
+		void remember() {
+			this.wasShort = this.count > this.qty;
+		}
+
+		@PreUpdate
+		void noteShortage() {
+			if (this.count > this.qty && !this.wasShort) {
+				this.note = "short";
 			}
 		}
 

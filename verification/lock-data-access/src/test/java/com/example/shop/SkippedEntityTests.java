@@ -22,10 +22,12 @@ import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.DynamicInsert;
 import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.SQLRestriction;
+import org.hibernate.annotations.SoftDelete;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,7 +40,7 @@ class SkippedEntityTests {
 
 	private static final String TABLES = """
 			create table wallet (id bigint primary key, balance int, note text default 'new', code text,
-			    revision int, stamp timestamp, partner_id bigint);
+			    revision int, stamp timestamp, partner_id bigint, deleted boolean default false);
 			create table coins (wallet_id bigint, amount int);
 			create function touch() returns trigger language plpgsql as $$
 			begin
@@ -58,8 +60,8 @@ class SkippedEntityTests {
 		String user = database.name() + "_clerk";
 		database.execute(script + "create role %1$s; grant all on schema public to %1$s;".formatted(user)
 				+ "grant pg_read_all_data, pg_write_all_data to " + user);
-		return Shop.of(List.of(Wallet.class, Purse.class), database.url(), "spring.jpa.hibernate.ddl-auto=none",
-				"spring.datasource.hikari.connection-init-sql=set role " + user);
+		return Shop.of(List.of(Wallet.class, Purse.class, Pouch.class), database.url(),
+				"spring.jpa.hibernate.ddl-auto=none", "spring.datasource.hikari.connection-init-sql=set role " + user);
 	}
 
 	@Nested
@@ -70,6 +72,31 @@ class SkippedEntityTests {
 					alter table wallet enable row level security;
 					create policy own on wallet using (current_setting('app.tenant', true) = 'acme');
 					"""), "set local app.tenant = 'acme'");
+		}
+
+		@ParameterizedTest
+		@ValueSource(strings = { "", "other" })
+		void rowThatIsHiddenAtTheLookupIsNotTakenForDeleted(String firstTenant) {
+			Outcome outcome = run(true, () -> {
+				transaction(() -> find(Wallet.class, 2));
+				locked(() -> {
+					this.shop.jdbc().execute("set local app.tenant = '" + firstTenant + "'");
+					int balance = find(Wallet.class, 2).balance;
+					transaction(() -> find(Wallet.class, 1).balance += balance);
+				});
+			});
+			assertThat(outcome.failure()).isNull();
+			assertThat(outcome.rows()).startsWith("200:null:{5}");
+		}
+
+		@Test
+		void methodWithoutATenantCanUseWhatItsCallerHasFound() {
+			Outcome outcome = run(true, () -> {
+				transaction(() -> find(Wallet.class, 2));
+				locked(() -> this.shop.jdbc().update("insert into coins values (2, ?)", find(Wallet.class, 2).balance));
+			});
+			assertThat(outcome.failure()).isNull();
+			assertThat(outcome.rows()).endsWith("100:null:{100}");
 		}
 
 	}
@@ -203,6 +230,45 @@ class SkippedEntityTests {
 			String close = "update wallet set note = 'closed'";
 			assertRefusedWith("100:closed:{5}", race(close, (wallet) -> wallet.balance += 10));
 			assertThat(run(true, race(close, (wallet) -> see(find(Wallet.class, 1)))).seen()).containsExactly("null");
+		}
+
+		@Test
+		void rowThatTheMethodHasClosedItselfCanStillBeFound() {
+			Outcome outcome = run(true, race(NOBODY, (wallet) -> {
+				wallet.note = "closed";
+				this.entities.flush();
+				see(find(Wallet.class, 1).note);
+			}));
+			assertThat(outcome.failure()).isNull();
+			assertThat(outcome.rows()).startsWith("100:closed:{5}");
+		}
+
+		@Test
+		void rowThatTheMethodHasDeletedWithSqlCanStillBeFound() {
+			assertPassesWith(List.of("100:null:{}"), race(NOBODY, (wallet) -> {
+				this.shop.jdbc().update("delete from wallet where id = 1");
+				see(find(Wallet.class, 1).balance);
+			}));
+		}
+
+		@Test
+		void rowThatAnotherHolderHasDeletedSoftlyIsNotWritten() {
+			assertRefusedWith("100:null:{5}", () -> {
+				Pouch pouch = read(Pouch.class);
+				otherHolder("update wallet set deleted = true");
+				locked(() -> transaction(() -> pouch.balance += 10));
+			});
+		}
+
+		@Test
+		void rowThatTheMethodHasDeletedSoftlyCanStillBeWritten() {
+			assertPassesWith(List.of("100:own:{5}", "100:null:{}"), () -> {
+				Pouch pouch = read(Pouch.class);
+				locked(() -> transaction(() -> {
+					this.shop.jdbc().update("update wallet set deleted = true where id = 1");
+					pouch.note = "own";
+				}));
+			});
 		}
 
 		@Test
@@ -415,6 +481,13 @@ class SkippedEntityTests {
 	@DynamicInsert
 	@DynamicUpdate
 	static class Purse extends Money {
+
+	}
+
+	@Entity(name = "Pouch")
+	@Table(name = "wallet")
+	@SoftDelete
+	static class Pouch extends Money {
 
 	}
 
