@@ -90,6 +90,20 @@ class SkippedEntityTests {
 		}
 
 		@Test
+		void queryShowsADeletionThatALookupMisses() {
+			Outcome outcome = run(true, () -> {
+				transaction(() -> find(Wallet.class, 2));
+				otherHolder("delete from wallet where id = 2");
+				locked(() -> transaction(() -> {
+					see(query("select count(*) from Wallet where id = 2", Long.class));
+					see(find(Wallet.class, 2).balance);
+				}));
+			});
+			assertThat(outcome.seen()).containsExactly("[0]", "100");
+			assertThat(outcome.warnings()).singleElement().asString().contains("row-level security hides its row");
+		}
+
+		@Test
 		void methodWithoutATenantCanUseWhatItsCallerHasFound() {
 			Outcome outcome = run(true, () -> {
 				transaction(() -> find(Wallet.class, 2));
