@@ -278,6 +278,31 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
+	void plainTextThatEqualsTheFirstCipherTextOfAnEmptyColumnIsAPendingChange() {
+		assertWarnedWith("Cde:null:6", () -> {
+			given("update file set text = null");
+			Patient patient = find(Patient.class, 1);
+			transaction(() -> patient.text = "Abc");
+			otherHolder("update file set count = 5");
+			patient.text = "Bcd";
+			locked(() -> patient.count++);
+		});
+	}
+
+	@Test
+	void plainTextThatEqualsTheCipherTextOfANewEntityIsAPendingChange() {
+		assertWarnedWith("Cde:null:6", () -> {
+			given("delete from file");
+			Patient patient = new Patient();
+			transaction(() -> this.entities.persist(patient));
+			transaction(() -> patient.text = "Abc");
+			otherHolder("update file set count = 5");
+			patient.text = "Bcd";
+			locked(() -> patient.count++);
+		});
+	}
+
+	@Test
 	void cipherTextOfAnotherHolderIsDecryptedDespiteAPendingChange() {
 		assertWarnedWith("Xyz:called Wxy:0", () -> {
 			Patient patient = find(Patient.class, 1);
@@ -369,7 +394,7 @@ class CallbackTests extends OwnShopCase {
 
 	/** Stands for a cipher. */
 	static String shift(String text, int by) {
-		return new String(text.chars().map((each) -> each + by).toArray(), 0, text.length());
+		return (text == null) ? null : new String(text.chars().map((each) -> each + by).toArray(), 0, text.length());
 	}
 
 	@MappedSuperclass

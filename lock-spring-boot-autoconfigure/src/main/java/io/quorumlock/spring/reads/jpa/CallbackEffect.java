@@ -42,6 +42,11 @@ final class CallbackEffect {
 		this.loaded = loaded;
 	}
 
+	/** Stands for the load of an entity that the session has created instead. */
+	static CallbackEffect withoutLoad(Object[] state) {
+		return new CallbackEffect(state.clone(), List.of());
+	}
+
 	/**
 	 * Returns the effect of a flush. It covers only the attributes that a load changes
 	 * too, because running the callbacks of a load would not bring any other change back.
@@ -84,6 +89,11 @@ final class CallbackEffect {
 		}
 	}
 
+	/** Returns whether a load has shown what the callbacks put into transient fields. */
+	boolean knowsFields() {
+		return !this.initial.isEmpty();
+	}
+
 	/** Returns the value that the callbacks have left in a transient field. */
 	TransientValue derived(int position) {
 		return this.derived.get(position);
@@ -106,14 +116,20 @@ final class CallbackEffect {
 	}
 
 	boolean hasChanged(StoredValueComparator values, EntityAttribute attribute) {
-		Object raw = attribute.in(this.before);
-		return EntityAttribute.isFetched(raw) && !values.isSame(attribute.type(), raw, attribute.in(this.after))
-				&& (this.ofLoad == null || this.ofLoad.hasChanged(values, attribute));
+		return differs(values, attribute) && (this.ofLoad == null || this.ofLoad.hasChanged(values, attribute));
 	}
 
-	/** Returns whether an attribute no longer has the value that a callback gave it. */
+	private boolean differs(StoredValueComparator values, EntityAttribute attribute) {
+		Object raw = attribute.in(this.before);
+		return EntityAttribute.isFetched(raw) && !values.isSame(attribute.type(), raw, attribute.in(this.after));
+	}
+
+	/**
+	 * Returns whether an attribute no longer has the value that a callback gave it, even
+	 * if only the callback of a flush has done so.
+	 */
 	boolean isReplaced(StoredValueComparator values, EntityAttribute attribute, @Nullable Object current) {
-		return hasChanged(values, attribute) && !values.isSame(attribute.type(), attribute.in(this.after), current);
+		return differs(values, attribute) && !values.isSame(attribute.type(), attribute.in(this.after), current);
 	}
 
 	/** Returns whether the callbacks have turned the first value into the second one. */

@@ -48,11 +48,12 @@ final class CallbackEffects implements SessionEventListener {
 	/** Notes a flush, which Hibernate drops again if a query does not need it. */
 	void flushing(Object entity, EntityEntry entry) {
 		Object[] former = entry.getLoadedState();
+		boolean stored = entry.isExistsInDatabase();
 		this.afterFlush.add(() -> {
 			Object[] flushed = entry.getLoadedState();
-			if (flushed != null && flushed != former) {
-				this.effects.computeIfPresent(entry,
-						(key, last) -> last.afterFlush(entity, entry.getPersister(), flushed));
+			if (flushed != null && (flushed != former || stored != entry.isExistsInDatabase())) {
+				CallbackEffect last = this.effects.computeIfAbsent(entry, (key) -> CallbackEffect.withoutLoad(flushed));
+				this.effects.put(entry, last.afterFlush(entity, entry.getPersister(), flushed));
 			}
 		});
 	}

@@ -57,7 +57,8 @@ final class CallbackRerun {
 			.filter(loaded::hasPendingChange)
 			.map(EntityAttribute::path)
 			.toList();
-		this.effect = loaded.effect();
+		CallbackEffect known = loaded.effect();
+		this.effect = (known != null && known.knowsFields()) ? known : null;
 		this.before = TransientValue.read(refresh.shared().callbacks(this.type).fields(), loaded.entity());
 	}
 

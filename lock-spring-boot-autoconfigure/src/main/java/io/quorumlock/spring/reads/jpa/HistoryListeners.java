@@ -214,7 +214,7 @@ final class HistoryListeners {
 		history.beforeWrite();
 		history.wrote(key, Part.ROW);
 		history.flushed().planned(entry, dirty);
-		if (!deleted && history.callbackEffect(entry) != null) {
+		if (!deleted && hasCallbacksForRefresh(type, shared)) {
 			history.effects().flushing(event.getEntity(), entry);
 		}
 		if (EntityOrigins.canVary(event.getSession(), type, shared)) {
