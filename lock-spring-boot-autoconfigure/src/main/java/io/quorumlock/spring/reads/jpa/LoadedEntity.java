@@ -202,7 +202,13 @@ final class LoadedEntity {
 
 	/** Returns whether others have hidden a row that the query has not found. */
 	boolean isDeletedSoftly() {
-		return rowDespiteRestriction() != null && !isOnlyHidden();
+		if (rowDespiteRestriction() != null && !isOnlyHidden()) {
+			return true;
+		}
+		// No query finds a row with @SoftDelete, which the method may have deleted itself
+		List<String> tables = List.of(this.type.getPropertySpaces());
+		return this.type.getSoftDeleteMapping() != null
+				&& !this.refresh.shared().tables().wereWritten(this.refresh.session(), tables);
 	}
 
 	/** A policy hides a row from this query too, unlike a restriction of the mapping. */

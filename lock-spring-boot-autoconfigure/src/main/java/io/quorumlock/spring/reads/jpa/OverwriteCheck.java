@@ -130,7 +130,7 @@ final class OverwriteCheck {
 			if (result == Result.COMPARED) {
 				compared(entity);
 			}
-			else if (result == Result.MISSING && (entity.isDeletedSoftly() || isMarkedAsDeleted())) {
+			else if (result == Result.MISSING && entity.isDeletedSoftly()) {
 				return true;
 			}
 		}
@@ -139,16 +139,6 @@ final class OverwriteCheck {
 			return !others.isEmpty();
 		}
 		return others.stream().anyMatch((each) -> IntStream.of(dirty).anyMatch((i) -> i == each.root().position()));
-	}
-
-	/**
-	 * Hibernate's update would still reach a missing row with {@code @SoftDelete}. The
-	 * method may have deleted that row itself if it has written to the table.
-	 */
-	private boolean isMarkedAsDeleted() {
-		return type().getSoftDeleteMapping() != null && !this.refresh.shared()
-			.tables()
-			.wereWritten(this.refresh.session(), List.of(type().getPropertySpaces()));
 	}
 
 	/**

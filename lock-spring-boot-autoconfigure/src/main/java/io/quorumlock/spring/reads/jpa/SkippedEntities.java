@@ -42,7 +42,7 @@ final class SkippedEntities {
 	}
 
 	/** Returns whether an entity has not been skipped so far. */
-	boolean excludes(EntityKey key) {
+	boolean isNotSkipped(EntityKey key) {
 		return !this.entities.containsKey(key) && !this.refresh.outOfSight().contains(key);
 	}
 
