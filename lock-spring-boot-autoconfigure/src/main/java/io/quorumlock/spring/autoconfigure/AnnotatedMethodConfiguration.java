@@ -44,6 +44,7 @@ import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
+import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.observation.LockObservationConvention;
 import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
@@ -56,7 +57,6 @@ import org.springframework.aop.Advisor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.config.ConfigurableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -93,10 +93,11 @@ class AnnotatedMethodConfiguration {
 			ObjectProvider<LockSettings> settings, ObjectProvider<WouldHaveBlockedReporter> reports,
 			ObjectProvider<JobCoordinator> coordinator, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
-		LockLeaseSourceResolver sources = lockSources(locks, reports, coordinator, environment);
+		JobSupport jobs = JobConfiguration.support(beanFactory, coordinator::getObject);
+		LockLeaseSourceResolver sources = lockSources(locks, reports, jobs, environment);
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
 				new CachedValueInterceptor(
-						leased(reader(settings, environment, beanFactory), sources, transaction, observations)));
+						leased(reader(settings, environment, jobs), sources, transaction, observations)));
 	}
 
 	// Lock4j has a bean named "lockTemplate"
@@ -105,18 +106,19 @@ class AnnotatedMethodConfiguration {
 	static LockTemplate quorumLockTemplate(ObjectProvider<LockManager> locks,
 			ObjectProvider<AmbientTransaction> transaction, ObjectProvider<CallObservations> observations,
 			LockSettings lockSettings, ObjectProvider<WouldHaveBlockedReporter> reports,
-			ObjectProvider<JobCoordinator> coordinator, Environment environment) {
-		return new DefaultLockTemplate(lockSources(locks, reports, coordinator, environment), lockSettings::timesOfLock,
+			ObjectProvider<JobCoordinator> coordinator, Environment environment,
+			ConfigurableListableBeanFactory beanFactory) {
+		JobSupport jobs = JobConfiguration.support(beanFactory, coordinator::getObject);
+		return new DefaultLockTemplate(lockSources(locks, reports, jobs, environment), lockSettings::timesOfLock,
 				// In observe mode, the refusal of the lock manager is reported instead
 				isObserving(environment) ? LockPolicy.NONE : lockSettings.policy(),
 				() -> transaction.getIfAvailable(() -> AmbientTransaction.NONE), observations::getObject);
 	}
 
 	private static LockLeaseSourceResolver lockSources(ObjectProvider<LockManager> locks,
-			ObjectProvider<WouldHaveBlockedReporter> reports, ObjectProvider<JobCoordinator> coordinator,
-			Environment environment) {
-		return new LockLeaseSourceResolver(locks::getObject, isObserving(environment) ? reports::getObject : null,
-				coordinator::getObject, takesFormerArrayKeys(environment));
+			ObjectProvider<WouldHaveBlockedReporter> reports, JobSupport jobs, Environment environment) {
+		return new LockLeaseSourceResolver(locks::getObject, isObserving(environment) ? reports::getObject : null, jobs,
+				takesFormerArrayKeys(environment));
 	}
 
 	// This advice runs inside the lock's advice, to see the method's own lock
@@ -139,12 +141,13 @@ class AnnotatedMethodConfiguration {
 			ObjectProvider<CallObservations> observations, ObjectProvider<JobCoordinator> coordinator,
 			Environment environment, ConfigurableListableBeanFactory beanFactory) {
 		int order = order(environment);
+		JobSupport jobs = JobConfiguration.support(beanFactory, coordinator::getObject);
 		LeaderWorkSourceResolver sources = new LeaderWorkSourceResolver(election::getObject,
-				() -> skips.getIfAvailable(() -> skipCounter(beanFactory)), coordinator::getObject,
+				() -> skips.getIfAvailable(() -> skipCounter(beanFactory)), jobs,
 				() -> beanFactory.getBeanProvider(ListenerGate.class).getIfAvailable(() -> ListenerGate.NONE));
 		return new LeasedMethodAdvisor(LeaderOnly.class, ProxyMode.of(beanFactory),
 				(order > Integer.MIN_VALUE) ? order - 1 : order,
-				leased(leaderReader(environment, beanFactory), sources, transaction, observations));
+				leased(leaderReader(environment, jobs), sources, transaction, observations));
 	}
 
 	@Bean
@@ -158,9 +161,9 @@ class AnnotatedMethodConfiguration {
 	@Bean
 	RunOnGrantListener lockGrantedRuns(ObjectProvider<LeaderElection> election,
 			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<JobCoordinator> coordinator,
-			BeanFactory beanFactory, TimeSource time) {
+			ConfigurableListableBeanFactory beanFactory, TimeSource time) {
 		return new RunOnGrantListener(election::getObject, () -> scanner.getObject().inspection(LeaderInspection.class),
-				coordinator::getObject, beanFactory, time);
+				JobConfiguration.support(beanFactory, coordinator::getObject), beanFactory, time);
 	}
 
 	@Bean
@@ -186,18 +189,18 @@ class AnnotatedMethodConfiguration {
 	AnnotatedMethodScanner lockAnnotatedMethodScanner(ObjectProvider<LockSettings> settings,
 			JobCoordinator lockScheduledRuns, EarlyBeanDetector lockEarlyBeans, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
-		LeaderInspection leaders = new LeaderInspection(leaderReader(environment, beanFactory),
+		JobSupport jobs = JobConfiguration.support(beanFactory, () -> lockScheduledRuns);
+		LeaderInspection leaders = new LeaderInspection(leaderReader(environment, jobs),
 				new ProxyInterceptionCheck(ProxyMode.of(beanFactory)),
-				() -> BeanNames.has(beanFactory, LeaderElection.class), lockScheduledRuns);
+				() -> BeanNames.has(beanFactory, LeaderElection.class));
 		return new AnnotatedMethodScanner(beanFactory,
-				List.of(lockInspection(settings, environment, beanFactory, lockScheduledRuns), leaders),
-				lockEarlyBeans);
+				List.of(lockInspection(settings, environment, beanFactory, jobs), leaders), lockEarlyBeans);
 	}
 
 	private static LockInspection lockInspection(ObjectProvider<LockSettings> settings, Environment environment,
-			ConfigurableListableBeanFactory beanFactory, JobCoordinator coordinator) {
+			ConfigurableListableBeanFactory beanFactory, JobSupport jobs) {
 		ObjectProvider<QuorumLockManager> manager = beanFactory.getBeanProvider(QuorumLockManager.class);
-		return new LockInspection(reader(settings, environment, beanFactory),
+		return new LockInspection(reader(settings, environment, jobs),
 				new ProxyInterceptionCheck(ProxyMode.of(beanFactory)), new Manager() {
 
 					@Override
@@ -232,7 +235,7 @@ class AnnotatedMethodConfiguration {
 						manager.ifAvailable((each) -> each.engine().settings().requireLeaseTime(leaseTime));
 					}
 
-				}, settings.getObject().policy(), isObserving(environment) ? null : coordinator);
+				}, settings.getObject().policy(), !isObserving(environment));
 	}
 
 	private static boolean hasLockManagerYet(ConfigurableListableBeanFactory beanFactory) {
@@ -246,15 +249,13 @@ class AnnotatedMethodConfiguration {
 	}
 
 	private static LockDefinitionReader reader(ObjectProvider<LockSettings> settings, Environment environment,
-			ConfigurableBeanFactory beanFactory) {
-		return new LockDefinitionReader(environment::resolveRequiredPlaceholders,
-				JobConfiguration.schedules(beanFactory), () -> settings.getObject()::times,
-				() -> settings.getObject().names());
+			JobSupport jobs) {
+		return new LockDefinitionReader(environment::resolveRequiredPlaceholders, jobs,
+				() -> settings.getObject()::times, () -> settings.getObject().names());
 	}
 
-	static LeaderDefinitionReader leaderReader(Environment environment, ConfigurableBeanFactory beanFactory) {
-		return new LeaderDefinitionReader(environment::resolveRequiredPlaceholders,
-				JobConfiguration.schedules(beanFactory));
+	static LeaderDefinitionReader leaderReader(Environment environment, JobSupport jobs) {
+		return new LeaderDefinitionReader(environment::resolveRequiredPlaceholders, jobs);
 	}
 
 	private static <D> MethodInterceptor leased(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,

@@ -4,6 +4,8 @@ import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.listener.EndpointRegistrations;
 import io.quorumlock.spring.listener.RoleContainers;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
+import io.quorumlock.spring.method.job.JobSupport;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -19,9 +21,11 @@ class BrokerConfiguration {
 
 	@Bean
 	EndpointRegistrations lockEndpointRegistrations(RoleContainers containers,
-			ObjectProvider<AnnotatedMethodScanner> scanner, ConfigurableApplicationContext context) {
+			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<JobCoordinator> coordinator,
+			ConfigurableApplicationContext context) {
+		JobSupport jobs = JobConfiguration.support(context.getBeanFactory(), coordinator::getObject);
 		return new EndpointRegistrations(containers,
-				AnnotatedMethodConfiguration.leaderReader(context.getEnvironment(), context.getBeanFactory()), () -> {
+				AnnotatedMethodConfiguration.leaderReader(context.getEnvironment(), jobs), () -> {
 					scanner.getObject().scan();
 					return !scanner.getObject().inspection(LeaderInspection.class).roles().isEmpty();
 				}, context);

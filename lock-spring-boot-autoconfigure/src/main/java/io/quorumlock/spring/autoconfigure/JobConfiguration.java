@@ -11,6 +11,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.lock.advice.LockTimes;
+import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.schedule.item.CoordinatedJobs;
 import io.quorumlock.spring.schedule.item.ItemJobDetector;
 import io.quorumlock.spring.schedule.item.ItemQueue;
@@ -19,6 +20,7 @@ import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobFactory;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.repository.JobStore;
+import io.quorumlock.spring.schedule.run.CoordinatedJobSupport;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
@@ -118,6 +120,10 @@ class JobConfiguration {
 			// from being repeated.
 			return new LeaseRequest(item, times.leaseTime(), times.waitTime(), times.maxHold(), null, null);
 		};
+	}
+
+	static JobSupport support(ConfigurableBeanFactory beanFactory, Supplier<JobCoordinator> coordinator) {
+		return new CoordinatedJobSupport(schedules(beanFactory), coordinator);
 	}
 
 	static JobDefinitionReader schedules(ConfigurableBeanFactory beanFactory) {

@@ -8,7 +8,7 @@ import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.ReturnStyle;
-import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.method.job.MethodJob;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * annotation does not say {@code INTERRUPT}
  */
 record LeaderDefinition(String role, LockName lock, Refusal refusal, boolean runOnGrant, CallStyle style,
-		boolean interruptsByDefault, @Nullable JobDefinition job) {
+		boolean interruptsByDefault, @Nullable MethodJob job) {
 
-	LeaderDefinition(String role, Refusal refusal, boolean runOnGrant, CallStyle style, @Nullable JobDefinition job) {
+	LeaderDefinition(String role, Refusal refusal, boolean runOnGrant, CallStyle style, @Nullable MethodJob job) {
 		this(role, LockName.ofRole(role), refusal, runOnGrant,
 				cancelsByInterrupt(style) ? style.with(OnLeaseLost.INTERRUPT) : style, cancelsByInterrupt(style), job);
 	}

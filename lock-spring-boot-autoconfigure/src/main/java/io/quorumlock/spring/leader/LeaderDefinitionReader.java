@@ -20,7 +20,7 @@ import io.quorumlock.spring.method.call.Fallback;
 import io.quorumlock.spring.method.call.OnLeaseLostReader;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.method.call.SkippedResult;
-import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
+import io.quorumlock.spring.method.job.JobSupport;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.KotlinDetector;
@@ -29,7 +29,7 @@ import org.springframework.core.KotlinDetector;
  * Reads the {@link LeaderOnly} annotation of a method, and reports all mistakes in it.
  */
 public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
-		JobDefinitionReader schedules) implements AnnotationReader<LeaderDefinition> {
+		JobSupport jobs) implements AnnotationReader<LeaderDefinition> {
 
 	@Override
 	public LeaderDefinition read(Class<?> type, Method method, Consumer<InvalidAnnotation> mistakes) {
@@ -52,8 +52,8 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 		return new LeaderDefinition(role(annotation, here), refusal, annotation.runOnGrant(),
 				CallStyle.of(method, onLeaseLost(annotation, method, here),
 						fallback(annotation, type, method, mistakes)),
-				(annotation.onMissed() == OnMissed.RUN)
-						? this.schedules.read(type, method, annotation.onMissed(), mistakes) : null);
+				(annotation.onMissed() == OnMissed.RUN) ? this.jobs.read(type, method, annotation.onMissed(), mistakes)
+						: null);
 	}
 
 	/** Returns the role of an annotated method. Mistakes in it are reported elsewhere. */

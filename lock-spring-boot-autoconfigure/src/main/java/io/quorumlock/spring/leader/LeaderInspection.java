@@ -16,8 +16,7 @@ import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyInterceptionCheck;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.timing.JobLock;
+import io.quorumlock.spring.method.job.JobLock;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,13 +39,10 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 
 	private final BooleanSupplier leaderElection;
 
-	private final JobCoordinator coordinator;
-
 	public LeaderInspection(LeaderDefinitionReader reader, ProxyInterceptionCheck proxies,
-			BooleanSupplier leaderElection, JobCoordinator coordinator) {
+			BooleanSupplier leaderElection) {
 		super(LeaderOnly.class, reader, proxies);
 		this.leaderElection = leaderElection;
-		this.coordinator = coordinator;
 	}
 
 	/** Returns the roles of the inspected methods, and those that were added. */
@@ -131,7 +127,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 			this.runsOnGrant.add(new RunOnGrantMethod(definition.role(), call));
 		}
 		if (definition.job() != null) {
-			this.coordinator.add(definition.job(), new JobLock.Role(definition.role()), call);
+			definition.job().register(new JobLock.Role(definition.role()), call);
 		}
 	}
 

@@ -21,8 +21,8 @@ import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LockedWork;
+import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.observation.LockObservationContext;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * skips or refuses the call.
  */
 record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, SkipListener skips,
-		Supplier<ListenerGate> listeners) implements CallLeaseSource {
+		Supplier<ListenerGate> listeners, JobSupport jobs) implements CallLeaseSource {
 
 	@Override
 	public Object origin() {
@@ -69,7 +69,7 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 
 	private @Nullable Lease enter(Leadership leadership) {
 		// A scheduled run has an end, even if its method also runs on grant
-		boolean isContinuous = this.definition.isContinuous() && !JobCoordinator.isInScheduledWork();
+		boolean isContinuous = this.definition.isContinuous() && !this.jobs.isInScheduledWork();
 		return isContinuous ? QuorumLeaderElection.enterContinuous(leadership)
 				: LibraryRequest.run(leadership::enter).orElse(null);
 	}

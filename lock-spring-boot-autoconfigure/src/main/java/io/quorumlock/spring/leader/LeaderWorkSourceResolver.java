@@ -6,18 +6,16 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.run.JobLeaseSource;
-import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.method.job.JobSupport;
+import io.quorumlock.spring.method.job.MethodJob;
 
 import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Chooses the source of the lease for each call of a {@code @LeaderOnly} method: a
- * {@link LeaderWorkSource}, wrapped in a {@link JobLeaseSource} if the method is a job.
+ * {@link LeaderWorkSource}, which a {@link MethodJob} wraps if the method is a job.
  */
-public record LeaderWorkSourceResolver(Supplier<LeaderElection> election, Supplier<SkipListener> skips,
-		Supplier<JobCoordinator> coordinator,
+public record LeaderWorkSourceResolver(Supplier<LeaderElection> election, Supplier<SkipListener> skips, JobSupport jobs,
 		Supplier<ListenerGate> listeners) implements LeaseSourceResolver<LeaderDefinition> {
 
 	/**
@@ -26,15 +24,15 @@ public record LeaderWorkSourceResolver(Supplier<LeaderElection> election, Suppli
 	public LeaderWorkSourceResolver {
 		election = SingletonSupplier.of(election);
 		skips = SingletonSupplier.of(skips);
-		coordinator = SingletonSupplier.of(coordinator);
 		listeners = SingletonSupplier.of(listeners);
 	}
 
 	@Override
 	public CallLeaseSource source(LeaderDefinition definition, MethodCall call) {
-		LeaderWorkSource work = new LeaderWorkSource(this.election.get(), definition, this.skips.get(), this.listeners);
-		JobDefinition job = definition.job();
-		return (job != null) ? JobLeaseSource.of(job, call, this.coordinator, work, (scheduled) -> work) : work;
+		LeaderWorkSource work = new LeaderWorkSource(this.election.get(), definition, this.skips.get(), this.listeners,
+				this.jobs);
+		MethodJob job = definition.job();
+		return (job != null) ? job.source(call, work, (waitTime) -> work) : work;
 	}
 
 }

@@ -9,7 +9,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.LeadershipState;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.time.TimeSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,7 +35,7 @@ public final class RunOnGrantListener
 
 	private final Supplier<LeaderInspection> inspection;
 
-	private final Supplier<JobCoordinator> coordinator;
+	private final JobSupport jobs;
 
 	private final BeanFactory beans;
 
@@ -43,11 +43,11 @@ public final class RunOnGrantListener
 
 	private volatile boolean destroyed;
 
-	public RunOnGrantListener(Supplier<LeaderElection> election, Supplier<LeaderInspection> inspection,
-			Supplier<JobCoordinator> coordinator, BeanFactory beans, TimeSource time) {
+	public RunOnGrantListener(Supplier<LeaderElection> election, Supplier<LeaderInspection> inspection, JobSupport jobs,
+			BeanFactory beans, TimeSource time) {
 		this.election = election;
 		this.inspection = inspection;
-		this.coordinator = coordinator;
+		this.jobs = jobs;
 		this.beans = beans;
 		this.time = time;
 	}
@@ -73,7 +73,7 @@ public final class RunOnGrantListener
 		LeadershipState state = leadership.status().state();
 		if (leadership.term().filter((term) -> term.value() == granted.term()).isPresent()) {
 			this.inspection.get().runsOnGrant(granted.role()).forEach((run) -> start(() -> call(run)));
-			this.coordinator.get().granted(granted.role());
+			this.jobs.granted(granted.role());
 		}
 		else if (state == LeadershipState.WARMING) {
 			this.time.schedule(WARM_UP_POLL, () -> start(() -> begin(granted)));

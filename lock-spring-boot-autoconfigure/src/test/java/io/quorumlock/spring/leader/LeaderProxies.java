@@ -3,12 +3,11 @@ package io.quorumlock.spring.leader;
 import io.micrometer.observation.ObservationRegistry;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
-import io.quorumlock.spring.fake.NoScheduledRuns;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
+import io.quorumlock.spring.method.job.NoJobs;
 import io.quorumlock.spring.observation.call.CallObservations;
-import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.aop.framework.ProxyFactory;
@@ -39,13 +38,10 @@ final class LeaderProxies {
 		MockEnvironment environment = new MockEnvironment().withProperty("team", "blue");
 		ProxyFactory factory = new ProxyFactory(target);
 		factory.setProxyTargetClass(classProxy);
-		factory.addAdvisor(new LeasedMethodAdvisor(LeaderOnly.class, classProxy, 0,
-				new LeasedMethodInterceptor<>(
-						new LeaderDefinitionReader(environment::resolveRequiredPlaceholders,
-								new JobDefinitionReader((value) -> value)),
-						new LeaderWorkSourceResolver(() -> election, () -> skips, NoScheduledRuns::create,
-								() -> ListenerGate.NONE),
-						() -> AmbientTransaction.NONE, () -> observations)));
+		factory.addAdvisor(new LeasedMethodAdvisor(LeaderOnly.class, classProxy, 0, new LeasedMethodInterceptor<>(
+				new LeaderDefinitionReader(environment::resolveRequiredPlaceholders, new NoJobs()),
+				new LeaderWorkSourceResolver(() -> election, () -> skips, new NoJobs(), () -> ListenerGate.NONE),
+				() -> AmbientTransaction.NONE, () -> observations)));
 		return (T) factory.getProxy();
 	}
 

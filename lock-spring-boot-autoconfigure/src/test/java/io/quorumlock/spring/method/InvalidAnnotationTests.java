@@ -13,13 +13,15 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.quorum.engine.NamePattern;
-import io.quorumlock.spring.fake.NoScheduledRuns;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.lock.advice.LockDefinitionReader;
 import io.quorumlock.spring.lock.advice.LockInspection;
 import io.quorumlock.spring.lock.advice.LockInspection.Manager;
 import io.quorumlock.spring.lock.advice.LockTimes;
+import io.quorumlock.spring.method.job.JobSupport;
+import io.quorumlock.spring.schedule.run.CoordinatedJobSupport;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +35,7 @@ import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for the uses of {@link DistributedLock} and {@link LeaderOnly} with which an
@@ -233,8 +236,7 @@ class InvalidAnnotationTests {
 
 	private static LockInspection lockInspection(ProxyInterceptionCheck proxies, boolean lockManager) {
 		LockDefinitionReader reader = new LockDefinitionReader(new MockEnvironment()::resolveRequiredPlaceholders,
-				new JobDefinitionReader((value) -> value), () -> (name) -> LockTimes.UNSET,
-				() -> new DeclaredNames(Set.of()));
+				jobs(), () -> (name) -> LockTimes.UNSET, () -> new DeclaredNames(Set.of()));
 		return new LockInspection(reader, proxies, new Manager() {
 
 			@Override
@@ -263,13 +265,17 @@ class InvalidAnnotationTests {
 				}
 			}
 
-		}, POLICY, NoScheduledRuns.create());
+		}, POLICY, true);
 	}
 
 	private static LeaderInspection leaderInspection(ProxyInterceptionCheck proxies, boolean election) {
 		LeaderDefinitionReader reader = new LeaderDefinitionReader(new MockEnvironment()::resolveRequiredPlaceholders,
-				new JobDefinitionReader((value) -> value));
-		return new LeaderInspection(reader, proxies, () -> election, NoScheduledRuns.create());
+				jobs());
+		return new LeaderInspection(reader, proxies, () -> election);
+	}
+
+	private static JobSupport jobs() {
+		return new CoordinatedJobSupport(new JobDefinitionReader((value) -> value), () -> mock(JobCoordinator.class));
 	}
 
 	enum Kind {

@@ -24,6 +24,7 @@ import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.ReturnStyle;
+import io.quorumlock.spring.method.job.NoJobs;
 import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.template.LockTemplate;
 import io.quorumlock.time.Ticker;
@@ -72,9 +73,7 @@ public final class DefaultLockTemplate implements LockTemplate {
 
 	/** Creates a template that knows no properties, transactions or observations. */
 	public static LockTemplate of(LockManager locks, Ticker ticker) {
-		return new DefaultLockTemplate(new LockLeaseSourceResolver(() -> locks, null, () -> {
-			throw new IllegalStateException("A block is never a job");
-		}, false), (name) -> LockTimes.UNSET, LockPolicy.NONE, () -> AmbientTransaction.NONE,
+		return new DefaultLockTemplate(new LockLeaseSourceResolver(() -> locks, null, new NoJobs(), false), (name) -> LockTimes.UNSET, LockPolicy.NONE, () -> AmbientTransaction.NONE,
 				() -> new CallObservations(ObservationRegistry.NOOP, null, ticker));
 	}
 

@@ -14,9 +14,8 @@ import io.quorumlock.spring.lock.key.CallKeys;
 import io.quorumlock.spring.lock.key.KeyExpression;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.schedule.run.ScheduledCall;
-import io.quorumlock.spring.schedule.timing.JobDefinition;
-import io.quorumlock.spring.schedule.timing.JobLock;
+import io.quorumlock.spring.method.job.JobLock;
+import io.quorumlock.spring.method.job.MethodJob;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  */
 record LockDefinition(String name, LockScope scope, @Nullable KeyExpression key, LockTimes times, int permits,
 		LockAccess access, OnContention onContention, OnUnavailable onUnavailable, CallStyle style,
-		@Nullable JobDefinition job) {
+		@Nullable MethodJob job) {
 
 	LeaseRequest request(LockName lock) {
 		return new LeaseRequest(lock.in(this.scope), this.times.leaseTime(), waitTime(), this.times.maxHold(),
@@ -40,8 +39,8 @@ record LockDefinition(String name, LockScope scope, @Nullable KeyExpression key,
 	 * Adapts a request for a scheduled run. The run has its own wait time. It needs no
 	 * minimum hold, because the saved run keeps other instances from repeating it.
 	 */
-	static LeaseRequest scheduled(LeaseRequest request, ScheduledCall call) {
-		return new LeaseRequest(request.lock(), request.leaseTime(), call.waitTime(), request.maxHold(), null,
+	static LeaseRequest scheduled(LeaseRequest request, @Nullable Duration waitTime) {
+		return new LeaseRequest(request.lock(), request.leaseTime(), waitTime, request.maxHold(), null,
 				request.retain());
 	}
 

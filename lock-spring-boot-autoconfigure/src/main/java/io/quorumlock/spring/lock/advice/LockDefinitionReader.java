@@ -27,7 +27,7 @@ import io.quorumlock.spring.method.call.Fallback;
 import io.quorumlock.spring.method.call.OnLeaseLostReader;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.method.call.SkippedResult;
-import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
+import io.quorumlock.spring.method.job.JobSupport;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.convert.DurationStyle;
@@ -46,7 +46,7 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 
 	private final UnaryOperator<String> placeholders;
 
-	private final JobDefinitionReader schedules;
+	private final JobSupport jobs;
 
 	private final Supplier<Function<String, LockTimes>> overrides;
 
@@ -56,10 +56,10 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 	 * Creates a reader. The suppliers are not called until the first annotation is read,
 	 * because the reader is created before the properties are bound.
 	 */
-	public LockDefinitionReader(UnaryOperator<String> placeholders, JobDefinitionReader schedules,
+	public LockDefinitionReader(UnaryOperator<String> placeholders, JobSupport jobs,
 			Supplier<Function<String, LockTimes>> overrides, Supplier<DeclaredNames> names) {
 		this.placeholders = placeholders;
-		this.schedules = schedules;
+		this.jobs = jobs;
 		this.overrides = SingletonSupplier.of(overrides);
 		this.names = SingletonSupplier.of(names);
 	}
@@ -92,7 +92,11 @@ public final class LockDefinitionReader implements AnnotationReader<LockDefiniti
 				CallStyle.of(method, onLeaseLost(annotation, ReturnStyle.of(method), here), fallback),
 				// If the method also has @LeaderOnly, that annotation owns the job
 				(AnnotationLookup.find(LeaderOnly.class, type, method) == null)
-						? this.schedules.read(type, method, annotation.onMissed(), mistakes) : null);
+						? this.jobs.read(type, method, annotation.onMissed(), mistakes) : null);
+	}
+
+	JobSupport jobs() {
+		return this.jobs;
 	}
 
 	DeclaredNames names() {

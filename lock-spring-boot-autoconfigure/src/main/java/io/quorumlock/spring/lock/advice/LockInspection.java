@@ -24,8 +24,6 @@ import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyInterceptionCheck;
 import io.quorumlock.spring.method.call.BeanMethod;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,7 +46,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	private final LockDefinitionReader reader;
 
-	private final @Nullable JobCoordinator coordinator;
+	private final boolean coordinatesJobs;
 
 	/**
 	 * The durations of each method, by lock name and method. They are read again on each
@@ -63,16 +61,16 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	/**
 	 * Creates the inspection.
-	 * @param coordinator the coordinator of jobs, or {@code null} in observe mode, where
-	 * scheduled methods run on every instance
+	 * @param coordinatesJobs {@code false} in observe mode, where scheduled methods run
+	 * on every instance
 	 */
 	public LockInspection(LockDefinitionReader reader, ProxyInterceptionCheck proxies, Manager manager,
-			LockPolicy policy, @Nullable JobCoordinator coordinator) {
+			LockPolicy policy, boolean coordinatesJobs) {
 		super(DistributedLock.class, reader, proxies);
 		this.manager = manager;
 		this.policy = policy;
 		this.reader = reader;
-		this.coordinator = coordinator;
+		this.coordinatesJobs = coordinatesJobs;
 	}
 
 	@Override
@@ -160,9 +158,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 	@Override
 	protected void found(LockDefinition definition, String bean, Class<?> type, Method method) {
 		// Any lock is accepted beside a disabled cron, but switching it on makes no job
-		if (definition.job() != null && this.coordinator != null && definition.suitsJob()
-				&& !definition.name().isEmpty()) {
-			this.coordinator.add(definition.job(), definition.jobLock(), new BeanMethod(bean, method));
+		if (definition.job() != null && this.coordinatesJobs && definition.suitsJob() && !definition.name().isEmpty()) {
+			definition.job().register(definition.jobLock(), new BeanMethod(bean, method));
 		}
 		if (BaseStream.class.isAssignableFrom(method.getReturnType())
 				|| method.getReturnType().getName().equals("kotlin.sequences.Sequence")) {
@@ -181,7 +178,7 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 						+ "If only the creation needs the lock, call that method from the @Bean method",
 						InvalidAnnotation.describe(type, method), method.getReturnType().getSimpleName());
 		}
-		if (JobDefinitionReader.isScheduledAndAsync(type, method)) {
+		if (this.reader.jobs().isScheduledAndAsync(type, method)) {
 			logger.atWarn()
 				.addKeyValue("bean", bean)
 				.log("Bean '{}': {} is @Scheduled and @Async, so it runs on every instance, one after the other. "
@@ -203,11 +200,10 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 					.log("lock.locks.{} has no effect, because it matches several locks: {}. Set the property in a "
 							+ "configuration file, with the exact name of the lock", key, fitting);
 			}
-			// The properties may be meant for the template or for the items of a job. If
-			// the
-			// policy requires declared names, they may also declare a name for calls of
-			// the lock manager
-			else if (this.policy.declared() == null && (this.coordinator == null || !this.coordinator.mayHaveItems())
+			// The properties may be meant for the template or for the items of a job.
+			// If the policy requires declared names, they may also declare a name for
+			// calls of the lock manager
+			else if (this.policy.declared() == null && !(this.coordinatesJobs && this.reader.jobs().mayHaveItems())
 					&& !this.manager.isUsedByTemplate()) {
 				logger.atWarn()
 					.addKeyValue("lock", key)

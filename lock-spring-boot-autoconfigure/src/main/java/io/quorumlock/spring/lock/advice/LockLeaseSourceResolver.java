@@ -2,7 +2,6 @@ package io.quorumlock.spring.lock.advice;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.LeaseRequest;
@@ -12,10 +11,9 @@ import io.quorumlock.spring.lock.key.CallKeys;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.schedule.run.JobCoordinator;
-import io.quorumlock.spring.schedule.run.JobLeaseSource;
-import io.quorumlock.spring.schedule.run.ScheduledCall;
-import io.quorumlock.spring.schedule.timing.JobDefinition;
+import io.quorumlock.spring.method.job.JobSupport;
+import io.quorumlock.spring.method.job.MethodJob;
+import io.quorumlock.spring.method.job.RunLeaseSources;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -29,11 +27,11 @@ import org.springframework.util.function.SingletonSupplier;
  * <ul>
  * <li>An ordinary call gets a {@link LockLeaseSource}, which asks the
  * {@link LockManager}.
- * <li>A scheduled run gets a {@link JobLeaseSource} around the {@link LockLeaseSource},
- * which skips the method unless the job is due. A run is either the scheduler's call of a
- * {@code @Scheduled} method, or a call that the {@link JobCoordinator} claims within a
- * task that was scheduled from code. If other code calls a {@code @Scheduled} method, the
- * call is an ordinary one.
+ * <li>A scheduled run gets a source of the {@link JobSupport} around the
+ * {@link LockLeaseSource}, which skips the method unless the job is due. A run is either
+ * the scheduler's call of a {@code @Scheduled} method, or a call within a task that was
+ * scheduled from code. If other code calls a {@code @Scheduled} method, the call is an
+ * ordinary one.
  * <li>In observe mode, every call gets a {@link LockLeaseSource} that does not wait and
  * that only reports a refusal. Jobs are not coordinated. If the key is illegal, the call
  * gets no source, and the method runs as if it had no annotation.
@@ -53,7 +51,7 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 
 	private final @Nullable Supplier<WouldHaveBlockedReporter> observed;
 
-	private final Supplier<JobCoordinator> coordinator;
+	private final JobSupport jobs;
 
 	private final boolean formerArrayKeys;
 
@@ -62,15 +60,15 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 	 * @param locks supplies the lock manager at the first call
 	 * @param observed in observe mode, supplies the receiver of calls that would have
 	 * been blocked; {@code null} if locks are enforced
-	 * @param coordinator supplies the coordinator of jobs at the first scheduled run
+	 * @param jobs the way to the jobs of the application
 	 * @param formerArrayKeys whether a call whose key is a {@code byte[]} or
 	 * {@code char[]} must also exclude instances of versions up to 0.3
 	 */
 	public LockLeaseSourceResolver(Supplier<LockManager> locks, @Nullable Supplier<WouldHaveBlockedReporter> observed,
-			Supplier<JobCoordinator> coordinator, boolean formerArrayKeys) {
+			JobSupport jobs, boolean formerArrayKeys) {
 		this.locks = SingletonSupplier.of(locks);
 		this.observed = (observed != null) ? SingletonSupplier.of(observed) : null;
-		this.coordinator = SingletonSupplier.of(coordinator);
+		this.jobs = jobs;
 		this.formerArrayKeys = formerArrayKeys;
 	}
 
@@ -79,20 +77,20 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 		if (this.observed != null) {
 			return observed(definition, () -> definition.keys(call, this.formerArrayKeys), this.observed.get());
 		}
-		JobDefinition job = definition.job();
+		MethodJob job = definition.job();
 		CallKeys keys = definition.keys(call, this.formerArrayKeys);
 		LeaseRequest request = definition.request(keys.lock());
 		LockLeaseSource locked = new LockLeaseSource(this.locks.get(), request, keys.legacyKeys(), definition, null);
-		boolean isFromCode = JobCoordinator.isInTaskFromCode();
-		boolean isJob = job != null && (!isFromCode || this.coordinator.get().registry().hasOwnSchedule(job));
+		boolean isFromCode = this.jobs.isInTaskFromCode();
+		boolean isJob = job != null && (!isFromCode || job.hasOwnSchedule());
 		if (!isJob && !isFromCode) {
 			return locked;
 		}
-		Function<ScheduledCall, CallLeaseSource> once = (scheduled) -> new LockLeaseSource(this.locks.get(),
-				LockDefinition.scheduled(request, scheduled), keys.legacyKeys(), definition, null);
+		RunLeaseSources once = (waitTime) -> new LockLeaseSource(this.locks.get(),
+				LockDefinition.scheduled(request, waitTime), keys.legacyKeys(), definition, null);
 		LockName exclusive = definition.suitsJob() ? definition.jobLock().lock() : null;
-		return (job != null && isJob) ? JobLeaseSource.of(job, call, this.coordinator, locked, once)
-				: JobLeaseSource.of(this.coordinator.get().claimFromCode(call, exclusive), locked, once);
+		return (job != null && isJob) ? job.source(call, locked, once)
+				: this.jobs.sourceInTaskFromCode(call, exclusive, locked, once);
 	}
 
 	/** Returns the source for a block of the template, which is never a scheduled run. */

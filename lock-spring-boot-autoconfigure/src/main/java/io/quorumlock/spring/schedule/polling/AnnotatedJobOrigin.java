@@ -8,12 +8,12 @@ import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.method.job.JobLock;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
-import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.TaskSchedules;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;

@@ -3,6 +3,7 @@ package io.quorumlock.spring.schedule.polling;
 import java.time.Duration;
 import java.util.function.Supplier;
 
+import io.quorumlock.spring.method.job.JobLock;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
@@ -10,7 +11,6 @@ import io.quorumlock.spring.schedule.scheduler.TaskTiming;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
-import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 

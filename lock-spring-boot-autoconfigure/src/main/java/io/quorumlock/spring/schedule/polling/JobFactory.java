@@ -6,11 +6,11 @@ import java.util.function.Supplier;
 
 import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.method.call.BeanMethod;
+import io.quorumlock.spring.method.job.JobLock;
 import io.quorumlock.spring.schedule.repository.JobStateRepository;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
-import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.BeanFactory;

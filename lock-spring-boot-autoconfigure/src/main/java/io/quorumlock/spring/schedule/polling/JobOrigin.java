@@ -4,11 +4,11 @@ import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import io.quorumlock.spring.method.job.JobLock;
 import io.quorumlock.spring.schedule.repository.ScheduleRecorder;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
-import io.quorumlock.spring.schedule.timing.JobLock;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
+import io.quorumlock.spring.method.job.JobLock;
 import io.quorumlock.spring.schedule.repository.JobPauses;
 import io.quorumlock.spring.schedule.repository.JobStateRepository;
 import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
@@ -15,7 +16,6 @@ import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
-import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.RunKind;
 import io.quorumlock.time.Ticker;

@@ -9,10 +9,10 @@ import java.util.function.Supplier;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.election.Leadership;
+import io.quorumlock.spring.method.job.JobLock;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.JobView;
-import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.Schedule;
 

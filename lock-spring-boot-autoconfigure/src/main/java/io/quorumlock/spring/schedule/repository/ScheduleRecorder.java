@@ -14,11 +14,11 @@ import java.util.stream.Stream;
 import io.quorumlock.Checkpoint;
 import io.quorumlock.LockName;
 import io.quorumlock.node.StoredFormat;
+import io.quorumlock.spring.method.job.JobLock;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.stored.ScheduleInForce;
 import io.quorumlock.spring.schedule.stored.ShortDigest;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
-import io.quorumlock.spring.schedule.timing.JobLock;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 

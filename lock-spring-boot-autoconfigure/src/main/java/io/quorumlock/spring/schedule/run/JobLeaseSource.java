@@ -1,7 +1,6 @@
 package io.quorumlock.spring.schedule.run;
 
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
@@ -12,6 +11,7 @@ import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.method.call.ReturnStyle;
+import io.quorumlock.spring.method.job.RunLeaseSources;
 import io.quorumlock.spring.observation.LockObservationContext;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
  * acquires the lease through a {@link ScheduledCall}, which skips the method unless the
  * job is due.
  */
-public final class JobLeaseSource implements CallLeaseSource {
+final class JobLeaseSource implements CallLeaseSource {
 
 	private final CallLeaseSource unscheduled;
 
-	private final Function<ScheduledCall, CallLeaseSource> scheduled;
+	private final RunLeaseSources scheduled;
 
 	private final Supplier<@Nullable ScheduledCall> calls;
 
-	private JobLeaseSource(CallLeaseSource unscheduled, Function<ScheduledCall, CallLeaseSource> scheduled,
+	private JobLeaseSource(CallLeaseSource unscheduled, RunLeaseSources scheduled,
 			Supplier<@Nullable ScheduledCall> calls) {
 		this.unscheduled = unscheduled;
 		this.scheduled = scheduled;
@@ -43,8 +43,8 @@ public final class JobLeaseSource implements CallLeaseSource {
 	 * @param unscheduled the source if other code calls the method
 	 * @param scheduled returns the source if the scheduler calls the method
 	 */
-	public static CallLeaseSource of(JobDefinition job, MethodCall call, Supplier<JobCoordinator> coordinator,
-			CallLeaseSource unscheduled, Function<ScheduledCall, CallLeaseSource> scheduled) {
+	static CallLeaseSource of(JobDefinition job, MethodCall call, Supplier<JobCoordinator> coordinator,
+			CallLeaseSource unscheduled, RunLeaseSources scheduled) {
 		if (unscheduled.style().returnStyle() == ReturnStyle.PUBLISHER && TaskOwners.isBeingScheduled(call.method())) {
 			return new JobLeaseSource(unscheduled, scheduled, () -> coordinator.get().claimSubscription(job));
 		}
@@ -55,8 +55,7 @@ public final class JobLeaseSource implements CallLeaseSource {
 	 * Returns the source for a claimed call, or the unscheduled source if {@code claimed}
 	 * is {@code null}.
 	 */
-	public static CallLeaseSource of(@Nullable ScheduledCall claimed, CallLeaseSource unscheduled,
-			Function<ScheduledCall, CallLeaseSource> scheduled) {
+	static CallLeaseSource of(@Nullable ScheduledCall claimed, CallLeaseSource unscheduled, RunLeaseSources scheduled) {
 		return (claimed != null) ? new JobLeaseSource(unscheduled, scheduled, () -> claimed.isUsedUp() ? null : claimed)
 				: unscheduled;
 	}
@@ -64,13 +63,14 @@ public final class JobLeaseSource implements CallLeaseSource {
 	@Override
 	public @Nullable Lease acquire() {
 		ScheduledCall call = this.calls.get();
-		return (call != null) ? call.acquire(lock(), this.scheduled.apply(call)::acquire) : this.unscheduled.acquire();
+		return (call != null) ? call.acquire(lock(), this.scheduled.withWaitTime(call.waitTime())::acquire)
+				: this.unscheduled.acquire();
 	}
 
 	@Override
 	public CompletionStage<? extends @Nullable Lease> acquireAsync() {
 		ScheduledCall call = this.calls.get();
-		return (call != null) ? call.acquireAsync(lock(), this.scheduled.apply(call)::acquire)
+		return (call != null) ? call.acquireAsync(lock(), this.scheduled.withWaitTime(call.waitTime())::acquire)
 				: this.unscheduled.acquireAsync();
 	}
 

@@ -6,13 +6,12 @@ import java.util.function.Supplier;
 import io.micrometer.observation.ObservationRegistry;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
-import io.quorumlock.spring.fake.NoScheduledRuns;
 import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
+import io.quorumlock.spring.method.job.NoJobs;
 import io.quorumlock.spring.observation.call.CallObservations;
-import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.aop.framework.ProxyFactory;
@@ -34,18 +33,18 @@ final class LockedProxies {
 	}
 
 	static <T> T of(Supplier<LockManager> locks, T target) {
-		return proxy(target, true, new LockLeaseSourceResolver(locks, null, NoScheduledRuns::create, true),
+		return proxy(target, true, new LockLeaseSourceResolver(locks, null, new NoJobs(), true),
 				AmbientTransaction.NONE, UNOBSERVED);
 	}
 
 	static <T> T of(LockManager locks, T target, boolean classProxy) {
-		return proxy(target, classProxy, new LockLeaseSourceResolver(() -> locks, null, NoScheduledRuns::create, true),
+		return proxy(target, classProxy, new LockLeaseSourceResolver(() -> locks, null, new NoJobs(), true),
 				AmbientTransaction.NONE, UNOBSERVED);
 	}
 
 	static <T> T observed(LockManager locks, T target, AmbientTransaction transaction, CallObservations observations) {
-		return proxy(target, true, new LockLeaseSourceResolver(() -> locks, null, NoScheduledRuns::create, true),
-				transaction, observations);
+		return proxy(target, true, new LockLeaseSourceResolver(() -> locks, null, new NoJobs(), true), transaction,
+				observations);
 	}
 
 	static <T> T observeMode(LockManager locks, T target, WouldHaveBlockedReporter reports) {
@@ -59,16 +58,14 @@ final class LockedProxies {
 
 	static <T> T observeMode(LockManager locks, T target, WouldHaveBlockedReporter reports,
 			AmbientTransaction transaction, CallObservations observations) {
-		return proxy(target, true,
-				new LockLeaseSourceResolver(() -> locks, () -> reports, NoScheduledRuns::create, true), transaction,
-				observations);
+		return proxy(target, true, new LockLeaseSourceResolver(() -> locks, () -> reports, new NoJobs(), true),
+				transaction, observations);
 	}
 
 	private static LockDefinitionReader reader() {
 		MockEnvironment environment = new MockEnvironment().withProperty("shop", "shop").withProperty("lease", "7s");
-		return new LockDefinitionReader(environment::resolveRequiredPlaceholders,
-				new JobDefinitionReader((value) -> value), () -> (name) -> LockTimes.UNSET,
-				() -> new DeclaredNames(Set.of()));
+		return new LockDefinitionReader(environment::resolveRequiredPlaceholders, new NoJobs(),
+				() -> (name) -> LockTimes.UNSET, () -> new DeclaredNames(Set.of()));
 	}
 
 	@SuppressWarnings("unchecked")

@@ -1,4 +1,4 @@
-package io.quorumlock.spring.schedule.timing;
+package io.quorumlock.spring.method.job;
 
 import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
