@@ -35,7 +35,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NativeImageTests {
 
 	private static final Pattern OURS = Pattern
-		.compile(".*/lock-(core|spring-boot-autoconfigure)(/target/classes|-[^/]*(?<!-tests)\\.jar)");
+		.compile(".*/lock-(core|spring(?!-boot-starter)[a-z-]*)(/target/classes|-\\d[^/]*(?<!-tests)\\.jar)");
 
 	private static final String NODES = "lock.nodes";
 
@@ -49,7 +49,8 @@ class NativeImageTests {
 		try (RedisServer redis = RedisServer.shared()) {
 			System.setProperty(NODES, redis.uri());
 			List<Path> ours = OwnClassPath.ofTest().filter(NativeImageTests::isOurs).toList();
-			assertThat(ours).hasSize(2);
+			// The core, the auto-configuration and the modules in "spring"
+			assertThat(ours).hasSize(9);
 			for (Path each : ours) {
 				copyWhatIsKept(each);
 			}

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class NeighboursTests {
 
 	/** What the starter brings that other starters do not. */
-	private static final Pattern OURS = Pattern.compile("/lock-(core|spring-boot-autoconfigure)[/-]"
+	private static final Pattern OURS = Pattern.compile("/lock-(core|spring(?!-boot-starter))[/-]"
 			+ "|/[^/]*(lettuce|netty|reactor|reactive-streams|resilience4j|redis|keyvalue)[^/]*\\.jar$");
 
 	@Test

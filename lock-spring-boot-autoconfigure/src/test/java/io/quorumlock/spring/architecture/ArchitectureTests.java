@@ -3,11 +3,14 @@ package io.quorumlock.spring.architecture;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.base.DescribedPredicate;
@@ -16,11 +19,12 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.domain.properties.CanBeAnnotated;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.job.internal.RunScope;
+import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.testkit.Project;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.NullMarked;
@@ -52,10 +56,24 @@ class ArchitectureTests {
 
 	private static final String SCHEDULE = "io.quorumlock.spring.schedule";
 
-	static final JavaClasses CLASSES = new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-		.withImportOption(new ImportOption.DoNotIncludeJars())
+	/** The main code of this module and of those in "spring", packaged or not. */
+	private static final Pattern MAIN_CODE = Pattern
+		.compile(".*/lock-spring[a-z-]*(/target/classes/|-\\d[^/]*(?<!-tests)\\.jar!).*");
+
+	static final JavaClasses CLASSES = new ClassFileImporter()
+		.withImportOption((location) -> location.matches(MAIN_CODE))
 		.importPackages("io.quorumlock.annotation", "io.quorumlock.job", "io.quorumlock.template",
 				"io.quorumlock.spring");
+
+	@Test
+	void rulesSeeEachModule() throws IOException {
+		try (Stream<Path> modules = Files.list(Project.ROOT.resolve("spring"))) {
+			assertThat(modules).isNotEmpty()
+				.allMatch((module) -> CLASSES.stream()
+					.anyMatch((type) -> Files
+						.exists(module.resolve("src/main/java/" + type.getName().replace('.', '/') + ".java"))));
+		}
+	}
 
 	@Test
 	void packagesHaveNoCycles() {
@@ -89,7 +107,7 @@ class ArchitectureTests {
 			.definedBy(spring + "lock", spring + "lock.advice", spring + "lock.key", spring + "leader",
 					spring + "transaction", spring + "reads")
 			.layer("call")
-			.definedBy(spring + "method.call")
+			.definedBy(spring + "method.call", spring + "method.job")
 			.layer("method")
 			.definedBy(spring + "method")
 			.whereLayer("call")
@@ -194,7 +212,7 @@ class ArchitectureTests {
 			.sorted()
 			.toList();
 		String path = "/META-INF/spring/" + AutoConfiguration.class.getName() + ".imports";
-		try (InputStream stream = DistributedLock.class.getResourceAsStream(path)) {
+		try (InputStream stream = LockAutoConfiguration.class.getResourceAsStream(path)) {
 			String[] listed = StreamUtils.copyToString(stream, StandardCharsets.UTF_8).trim().split("\\R");
 			assertThat(Arrays.asList(listed)).isEqualTo(existing);
 		}

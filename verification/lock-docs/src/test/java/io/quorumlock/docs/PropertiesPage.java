@@ -1,12 +1,8 @@
 package io.quorumlock.docs;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -16,6 +12,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.testkit.PropertyMetadata;
 
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.json.JsonParserFactory;
@@ -182,19 +179,14 @@ final class PropertiesPage {
 
 	@SuppressWarnings("unchecked")
 	private static Map<String, Map<String, Object>> section(String name) {
-		try (InputStream stream = LockProperties.class
-			.getResourceAsStream("/META-INF/spring-configuration-metadata.json")) {
-			String json = new String(stream.readAllBytes(), StandardCharsets.UTF_8);
-			Map<String, Map<String, Object>> section = new TreeMap<>();
+		Map<String, Map<String, Object>> entries = new TreeMap<>();
+		for (String json : PropertyMetadata.documents()) {
 			for (Object each : (List<Object>) JsonParserFactory.getJsonParser().parseMap(json).get(name)) {
 				Map<String, Object> entry = (Map<String, Object>) each;
-				section.put((String) entry.get("name"), entry);
+				entries.put((String) entry.get("name"), entry);
 			}
-			return section;
 		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return entries;
 	}
 
 }

@@ -2,6 +2,8 @@ package io.quorumlock.spring.autoconfigure.condition;
 
 import java.util.Objects;
 
+import io.quorumlock.spring.autoconfigure.module.ModuleAccess;
+
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
@@ -12,6 +14,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** The condition of {@link ConditionalOnSetting}. */
 class OnSetting extends SpringBootCondition {
+
+	static {
+		ModuleAccess.ensure();
+	}
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {

@@ -1,9 +1,7 @@
 package io.quorumlock.spring.autoconfigure.properties;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -17,11 +15,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.testkit.Project;
+import io.quorumlock.testkit.PropertyMetadata;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.json.JsonParserFactory;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.StreamUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,8 +28,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for what an editor and the reference know about the properties.
  */
 class ConfigurationMetadataTests {
-
-	private static final Path SOURCES = Path.of("src/main/java");
 
 	/** Properties that mean something else while they are not set. */
 	private static final Set<String> WITHOUT_DEFAULT = Set.of("lock.nodes", "lock.quorum", "lock.namespace",
@@ -124,7 +121,15 @@ class ConfigurationMetadataTests {
 	}
 
 	private static List<String> sources() {
-		try (Stream<Path> files = Files.walk(SOURCES)) {
+		return Project.modules()
+			.stream()
+			.filter((module) -> module.endsWith("lock-spring-boot-autoconfigure") || module.getParent().endsWith("spring"))
+			.flatMap((module) -> sources(module.resolve("src/main/java")).stream())
+			.toList();
+	}
+
+	private static List<String> sources(Path directory) {
+		try (Stream<Path> files = Files.walk(directory)) {
 			return files.filter((file) -> file.toString().endsWith(".java"))
 				.map(ConfigurationMetadataTests::read)
 				.collect(Collectors.toList());
@@ -150,20 +155,14 @@ class ConfigurationMetadataTests {
 
 	@SuppressWarnings("unchecked")
 	private static Map<String, Map<String, Object>> byName(String section) {
-		// There may be others on the class path: this is the one beside the class
-		try (InputStream stream = LockProperties.class
-			.getResourceAsStream("/META-INF/spring-configuration-metadata.json")) {
-			String json = StreamUtils.copyToString(stream, StandardCharsets.UTF_8);
-			Map<String, Map<String, Object>> result = new TreeMap<>();
+		Map<String, Map<String, Object>> entries = new TreeMap<>();
+		for (String json : PropertyMetadata.documents()) {
 			for (Object each : (List<Object>) JsonParserFactory.getJsonParser().parseMap(json).get(section)) {
 				Map<String, Object> entry = (Map<String, Object>) each;
-				result.put((String) entry.get("name"), entry);
+				entries.put((String) entry.get("name"), entry);
 			}
-			return result;
 		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return entries;
 	}
 
 }

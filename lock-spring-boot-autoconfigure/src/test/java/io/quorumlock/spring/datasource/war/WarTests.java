@@ -28,12 +28,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RealTime
 class WarTests {
 
+	private static final String OF_LIBRARY = "lock-(core|jdbc|redis|spring[a-z-]*)";
+
 	private static final Pattern OF_SERVER = Pattern
 		.compile("(tomcat-(embed-core|dbcp|jdbc|juli)|jakarta.annotation-api|postgresql)-\\d.*");
 
 	private static final Pattern OF_WAR = Pattern.compile("(spring-(aop|beans|core|context|expression|jcl|tx|jdbc|web|"
-			+ "boot|boot-(autoconfigure|jdbc|sql|transaction|persistence|servlet|web-server))|lock-(core|jdbc|redis)|"
-			+ "micrometer-(commons|observation)|commons-logging|jspecify|slf4j-api|logback-\\w+|resilience4j-\\w+|"
+			+ "boot|boot-(autoconfigure|jdbc|sql|transaction|persistence|servlet|web-server))|" + OF_LIBRARY
+			+ "|micrometer-(commons|observation)|commons-logging|jspecify|slf4j-api|logback-\\w+|resilience4j-\\w+|"
 			+ "postgresql)-\\d.*(?<!-tests).jar");
 
 	@TempDir
@@ -99,7 +101,7 @@ class WarTests {
 		// Unless the build has packaged them, the modules of the library are directories
 		for (Path classes : classPath().filter((entry) -> entry.endsWith("target/classes")).toList()) {
 			Path jar = lib.resolve(classes.getParent().getParent().getFileName() + ".jar");
-			if (jar.getFileName().toString().matches("lock-(core|jdbc|redis|spring-boot-autoconfigure).jar")) {
+			if (jar.getFileName().toString().matches(OF_LIBRARY + ".jar")) {
 				ToolProvider.findFirst("jar")
 					.orElseThrow()
 					.run(System.out, System.err, "c0f", jar.toString(), "-C", classes.toString(), ".");

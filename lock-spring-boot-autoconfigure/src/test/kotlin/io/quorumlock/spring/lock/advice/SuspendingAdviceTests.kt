@@ -91,7 +91,7 @@ internal class SuspendingAdviceTests {
 		val database = JdbcDataSource().apply { setURL("jdbc:h2:mem:") }
 		val manager = DataSourceTransactionManager(database)
 		manager.addListener(LeaseTransactionListener { null })
-		val jobs = LockedProxies.of(FakeLockManager(), SuspendingLeaseTests.Jobs())
+		val jobs = LockedProxies.of(FakeLockManager(), Jobs())
 		var commit: Throwable? = null
 		assertThatThrownBy {
 			runBlocking {
@@ -139,6 +139,9 @@ internal class SuspendingAdviceTests {
 		@Transactional
 		@DistributedLock("job")
 		open suspend fun transactional(): Lease = withContext(Dispatchers.IO) { Lease.current() }
+
+		@DistributedLock(name = "job", key = "#p0")
+		open suspend fun <T> locked(key: String, work: suspend () -> T): T = work()
 
 		@LeaderOnly
 		open suspend fun leading(): List<Lease>? = withContext(Dispatchers.IO) { LeaseScope.all() }

@@ -54,10 +54,10 @@ class TimeRulesTests {
 		List<String> offences = new ArrayList<>();
 		helpers.forEach((use, helper) -> {
 			Path module = Project.moduleOf(helper);
+			// The core and the modules in "spring" share their test classes with others
+			boolean isShared = module.endsWith("lock-core") || module.getParent().endsWith("spring");
 			code.forEach((file, text) -> {
-				// Only the core shares its test classes with other modules
-				boolean isVisible = module.endsWith("lock-core") || file.startsWith(module);
-				if (isVisible && use.matcher(text).find()) {
+				if ((isShared || file.startsWith(module)) && use.matcher(text).find()) {
 					offences.add(ROOT.relativize(file) + " uses " + helper.getFileName() + " outside @RealTime");
 				}
 			});

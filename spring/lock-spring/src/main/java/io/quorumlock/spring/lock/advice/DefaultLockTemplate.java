@@ -73,7 +73,8 @@ public final class DefaultLockTemplate implements LockTemplate {
 
 	/** Creates a template that knows no properties, transactions or observations. */
 	public static LockTemplate of(LockManager locks, Ticker ticker) {
-		return new DefaultLockTemplate(new LockLeaseSourceResolver(() -> locks, null, new NoJobs(), false), (name) -> LockTimes.UNSET, LockPolicy.NONE, () -> AmbientTransaction.NONE,
+		return new DefaultLockTemplate(new LockLeaseSourceResolver(() -> locks, null, new NoJobs(), false),
+				(name) -> LockTimes.UNSET, LockPolicy.NONE, () -> AmbientTransaction.NONE,
 				() -> new CallObservations(ObservationRegistry.NOOP, null, ticker));
 	}
 

@@ -11,13 +11,14 @@ import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The {@link JobSupport} where nothing is scheduled, as in a template that is used without
- * an application context.
+ * The {@link JobSupport} where nothing is scheduled, as in a template that is used
+ * without an application context.
  */
 public final class NoJobs implements JobSupport {
 
 	@Override
-	public @Nullable MethodJob read(Class<?> type, Method method, OnMissed onMissed, Consumer<InvalidAnnotation> mistakes) {
+	public @Nullable MethodJob read(Class<?> type, Method method, OnMissed onMissed,
+			Consumer<InvalidAnnotation> mistakes) {
 		return null;
 	}
 
