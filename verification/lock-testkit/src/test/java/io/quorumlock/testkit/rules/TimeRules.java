@@ -82,9 +82,13 @@ final class TimeRules {
 	static List<Pattern> realTimeHelpers(String source) {
 		return HELPER.matcher(blank(COMMENT_OR_LITERAL, source))
 			.results()
-			.map((helper) -> (helper.group(1) != null) ? helper.group(1) + "[.(]" : helper.group(2) + "\\(")
-			.map((use) -> Pattern.compile("(?<![.\\w])" + use))
+			.map((helper) -> (helper.group(1) != null) ? use(helper.group(1), "[.(]") : use(helper.group(2), "\\("))
 			.toList();
+	}
+
+	/** The name comes first, because a search for a fixed beginning is much faster. */
+	private static Pattern use(String name, String after) {
+		return Pattern.compile(name + "(?<![.\\w]" + name + ")" + after);
 	}
 
 	/**
