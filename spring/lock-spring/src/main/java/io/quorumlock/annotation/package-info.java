@@ -65,8 +65,9 @@
  * <h2>The refresh of entities</h2>
  * <p>
  * Once it holds a lock, the library refreshes the entities of the thread's persistence
- * context, unless {@code lock.refresh-entities} is {@code false}. The page "Locks" of the
- * reference documentation has the main rules and limits. These are the details:
+ * context, unless {@code lock.refresh-entities} is {@code false}. The page "Working with
+ * other libraries" of the reference documentation has the main rules and limits. These
+ * are the details:
  * <ul>
  * <li>The entities stay attached, unless their rows have been deleted. The method no
  * longer finds a deleted entity. If a soft deletion sets a column that the entity does
