@@ -13,6 +13,23 @@
  * was too low or a node did not know the session.
  * </ul>
  * <p>
+ * After each vote, {@code Votes.verdict} says how the attempt stands:
+ * <ul>
+ * <li>{@code WON}: A quorum has granted the lock, and the caller gets the lease.</li>
+ * <li>{@code OPEN}: The attempt waits for more answers.</li>
+ * <li>{@code REPEAT}: The attempt asks again with a higher token or a new session, for
+ * four voting rounds at most.</li>
+ * <li>{@code CONTENDED}: Another lease holds the lock. A {@code QueuedAttempt} stays in
+ * the queues of the nodes, and counts a node's "granted" message
+ * ({@code NodeMessageDispatcher}) as its vote. It also asks again from time to time, in
+ * case the message is lost. A plain {@code Attempt} releases its grants, and the
+ * {@code Acquisition} pauses or refuses the call.</li>
+ * <li>{@code SLOW}: The {@code Acquisition} waits for the overdue answers until the wait
+ * time is over, or for the store timeout if the call has no wait time.</li>
+ * <li>{@code UNAVAILABLE}: The attempt releases its grants, and the {@code Acquisition}
+ * tries again while there is time left.</li>
+ * </ul>
+ * <p>
  * An acquisition has no field for its state. It is always waiting for one of these
  * things, until it is over:
  *

@@ -16,13 +16,15 @@
  * grant the lock to anybody else. It has three parts:
  * <ol>
  * <li>{@code SessionTimes.deadline} computes the deadline of a session on one node. It is
- * the moment before the request was sent, plus the lease time, minus the margin for clock
- * drift.
+ * the moment before the request to open or renew it was sent, plus the lease time, minus
+ * the margin for clock drift. {@code NodeSession} takes that moment, and
+ * {@code ClockDrift.marginNanos} gives the margin.</li>
  * <li>{@code LeaseValidity.deadline} computes the deadline of a lease. It is the latest
- * moment at which the sessions on a quorum of the granting nodes are still valid.
- * <li>{@code QuorumLease.isHeld} compares the deadline with both clocks on every call, so
- * the answer is right even if the timer is late. A lease whose deadline has passed is
- * lost for good.
+ * moment at which the sessions on a quorum of the granting nodes are still valid. With a
+ * single node, it is the deadline of the one session.</li>
+ * <li>{@code QuorumLease.isHeld} compares the deadline with the monotonic clock and the
+ * wall clock on every call ({@code Moment.isAhead}), so the answer is right even if the
+ * timer is late. A lease whose deadline has passed is lost for good.</li>
  * </ol>
  */
 @NullMarked

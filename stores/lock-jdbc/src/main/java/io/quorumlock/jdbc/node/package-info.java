@@ -8,6 +8,12 @@
  * there is a subscription. Connections are numbered in ascending order, and the session
  * stores that number, so that a late acquire from an earlier connection is granted
  * nothing.
+ * <p>
+ * {@code ConnectionAttempt} gives up if opening a connection takes too long, and
+ * {@code TableSetup} makes sure that the tables exist. {@code RestoreDetector} keeps a
+ * new connection away from tables that are being restored. {@code InstanceRegistry} and
+ * the store's {@code ValueTableLock} keep a locked {@code lock_instance} or
+ * {@code lock_text} from holding up other operations.
  */
 @NullMarked
 package io.quorumlock.jdbc.node;

@@ -39,6 +39,22 @@
  * the records that it remembers ({@code RecordCache}), and guesses that an unknown name
  * does not exist. A successful write proves the guess. All other decisions are made on
  * records that were just read.
+ *
+ * <h2>The way of a batch</h2>
+ * <p>
+ * The worker takes these steps:
+ * <ol>
+ * <li>{@code RecordVoter} splits the operations into write batches that fit into one
+ * request.</li>
+ * <li>A {@code RecordWriteBatch} builds a {@code RecordSnapshot} of the records that
+ * {@code RecordCache} has, and lets {@code NodeRules} decide on it.</li>
+ * <li>The write batch stores the changed records through the {@code RecordStore}. Unless
+ * the store has confirmed the marker in that write, {@code MarkerCheck} does so.</li>
+ * <li>The write batch reads the records whose writes were refused or that needed no
+ * write, and decides on them again.</li>
+ * <li>After the answers have been delivered, the worker publishes the messages for other
+ * instances.</li>
+ * </ol>
  */
 @NullMarked
 package io.quorumlock.records.node;
