@@ -21,6 +21,8 @@ final class JarCheck {
 
 	private static final Pattern MODULE = Pattern.compile("<artifactId>(lock-(?!bom<).+)</artifactId>");
 
+	private static final Pattern GROUP = Pattern.compile("<groupId>(.+)</groupId>");
+
 	private static final Pattern VERSION = Pattern.compile("<version>(.+)</version>");
 
 	private final List<String> problems = new ArrayList<>();
@@ -35,9 +37,10 @@ final class JarCheck {
 		String bom = Files.readString(Path.of("lock-bom/pom.xml"));
 		List<String> modules = MODULE.matcher(bom).results().map((found) -> found.group(1)).toList();
 		JarCheck check = new JarCheck(VERSION.matcher(bom).results().findFirst().orElseThrow().group(1));
+		String folder = GROUP.matcher(bom).results().findFirst().orElseThrow().group(1).replace('.', '/');
 		List<Path> jars = new ArrayList<>();
 		for (String module : modules) {
-			String base = Path.of(args[0], "io/quorumlock", module, check.version, module + "-" + check.version).toString();
+			String base = Path.of(args[0], folder, module, check.version, module + "-" + check.version).toString();
 			Path jar = Path.of(base + ".jar");
 			jars.add(jar);
 			boolean hasCode = check.inspect(jar, module).stream().anyMatch((name) -> name.endsWith(".class"));
