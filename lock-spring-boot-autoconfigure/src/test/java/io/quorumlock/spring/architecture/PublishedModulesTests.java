@@ -26,7 +26,8 @@ class PublishedModulesTests {
 			+ "[groupId='io.quorumlock' and not(type)]/artifactId";
 
 	/** Includes the profiles, because the build of an application can activate them. */
-	private static final String NEEDED_BY_APPLICATIONS = "//dependency[groupId='io.quorumlock' and not(scope='test')]";
+	private static final String NEEDED_BY_APPLICATIONS = "//dependency"
+			+ "[groupId='io.quorumlock' and not(scope='test')]";
 
 	@Test
 	void bomHasThemAll() throws Exception {

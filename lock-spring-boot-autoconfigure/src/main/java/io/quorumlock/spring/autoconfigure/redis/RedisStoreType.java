@@ -93,7 +93,8 @@ final class RedisStoreType implements StoreType {
 	public Absence absence() {
 		return new Absence("the client for Redis is missing",
 				"Use 'lock-spring-boot-starter', which includes the client, instead of the light starter. Without a "
-						+ "starter, add the dependencies 'io.quorumlock:lock-redis' and 'io.lettuce:lettuce-core'");
+						+ "starter, add the dependencies 'io.quorumlock:lock-redis' "
+						+ "and 'io.lettuce:lettuce-core'");
 	}
 
 	@Override
