@@ -15,10 +15,10 @@ jobs:
   publish:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
-    # It holds the secrets. CONTRIBUTING.md says how to set it up.
+    # It holds the secrets. src/release/README.md says how to set it up.
     environment: maven-central
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v7
         with:
           persist-credentials: false
       # A published POM cannot be corrected.
@@ -29,7 +29,7 @@ jobs:
             exit 1
           fi
       # There is no cache, so that nothing from another run gets into a release.
-      - uses: actions/setup-java@v4
+      - uses: actions/setup-java@v5
         with:
           distribution: temurin
           java-version: 17
