@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import io.quorumlock.testkit.Project;
 
 /**
- * A page that readers see: one of the reference, or one at the root of the repository.
+ * A page that readers see: one of the reference, or a Markdown page beside the code.
  *
  * @param path where it is
  * @param text what it says
@@ -46,7 +46,9 @@ record Page(Path path, String text) {
 	static List<Page> all() {
 		List<Page> all = new ArrayList<>(reference());
 		all.add(summary());
-		Stream.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "sample-app/README.md")
+		Stream
+			.of("README.md", "CONTRIBUTING.md", "CHANGELOG.md", "sample-app/README.md", ".ci/README.md",
+					"src/release/README.md")
 			.map(ROOT::resolve)
 			.map(Page::read)
 			.forEach(all::add);
@@ -89,7 +91,7 @@ record Page(Path path, String text) {
 
 	@Override
 	public String toString() {
-		return name();
+		return ROOT.relativize(this.path).toString();
 	}
 
 	/**
