@@ -16,7 +16,7 @@ import io.quorumlock.testkit.junit.RealTime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Runs seeded histories. CONTRIBUTING.md describes the options. */
+/** Runs seeded histories. .ci/README.md describes the options. */
 @RealTime
 final class Search {
 
