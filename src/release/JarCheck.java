@@ -1,11 +1,13 @@
 import java.io.IOException;
-import java.lang.module.Configuration;
 import java.lang.module.ModuleFinder;
+import java.lang.module.ModuleReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
@@ -49,13 +51,26 @@ final class JarCheck {
 				check.inspectCompanion(Path.of(base + "-javadoc.jar"), module, hasCode, ".html");
 			}
 		}
+		check.inspectPackages(jars);
 		if (!check.problems.isEmpty()) {
 			check.problems.forEach(System.err::println);
 			System.exit(1);
 		}
-		// This fails if two of the jars contain the same package.
-		Configuration.resolve(ModuleFinder.of(jars.toArray(Path[]::new)), List.of(ModuleLayer.boot().configuration()),
-				ModuleFinder.of(), modules.stream().map(JarCheck::javaModuleName).toList());
+	}
+
+	/** Java refuses a module path on which two modules have the same package. */
+	private void inspectPackages(List<Path> jars) {
+		Map<String, Path> owners = new HashMap<>();
+		for (Path jar : jars) {
+			for (ModuleReference module : ModuleFinder.of(jar).findAll()) {
+				for (String name : module.descriptor().packages()) {
+					Path other = owners.put(name, jar);
+					if (other != null) {
+						report(jar, "has the package " + name + ", which is also in " + other.getFileName());
+					}
+				}
+			}
+		}
 	}
 
 	/**

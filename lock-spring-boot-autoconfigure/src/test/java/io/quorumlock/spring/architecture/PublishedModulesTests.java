@@ -1,7 +1,12 @@
 package io.quorumlock.spring.architecture;
 
+import java.io.File;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -17,8 +22,8 @@ import org.w3c.dom.NodeList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests that the BOM has all modules that are published, and no others, and that their
- * POMs need nothing that is kept back.
+ * Tests that the BOM has all modules that are published, and no others, that their POMs
+ * need nothing that is kept back, and that they fit on one module path.
  */
 class PublishedModulesTests {
 
@@ -43,6 +48,48 @@ class PublishedModulesTests {
 			assertThat(texts(module + "/pom.xml", NEEDED_BY_APPLICATIONS + "[type or classifier]/artifactId"))
 				.as("the test jars that " + module + " needs outside its tests")
 				.isEmpty();
+		}
+	}
+
+	@Test
+	void noPackageIsInTwoModules() throws Exception {
+		assertThat(publishedDirectories().flatMap((module) -> packages(module).stream()))
+			.contains("io.quorumlock.annotation")
+			.doesNotHaveDuplicates();
+	}
+
+	@Test
+	void moduleDescriptorExportsEachPackageAndPassesOnEachSpringModule() throws Exception {
+		String module = "lock-spring-boot-autoconfigure";
+		String descriptor = Files.readString(Project.ROOT.resolve(module + "/src/main/module/module-info.java"));
+		assertThat(names("exports", descriptor)).containsExactlyInAnyOrderElementsOf(packages(module));
+		assertThat(names("requires transitive", descriptor)).containsExactlyInAnyOrderElementsOf(
+				publishedDirectories().filter((each) -> each.equals("lock-core") || each.startsWith("spring/"))
+					.map((each) -> each.replace("spring/", "").replace('-', '.'))
+					.toList());
+	}
+
+	private static List<String> names(String directive, String descriptor) {
+		return Pattern.compile(directive + " (\\S+);")
+			.matcher(descriptor)
+			.results()
+			.map((found) -> found.group(1))
+			.toList();
+	}
+
+	private static List<String> packages(String module) {
+		Path sources = Project.ROOT.resolve(module + "/src/main/java");
+		if (!Files.isDirectory(sources)) {
+			return List.of();
+		}
+		try (Stream<Path> files = Files.walk(sources)) {
+			return files.filter(Files::isRegularFile)
+				.map((file) -> sources.relativize(file.getParent()).toString().replace(File.separatorChar, '.'))
+				.distinct()
+				.toList();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
 		}
 	}
 
