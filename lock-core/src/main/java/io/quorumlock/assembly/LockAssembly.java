@@ -116,7 +116,8 @@ public final class LockAssembly {
 			this.firstUse.accept(manager);
 			// Until this instance has a membership view, its leases would be short
 			manager.engine().rollCall().introduction().join();
-			return manager.onClose(close);
+			QuorumLockManager.internalsOf(manager).onClose(close);
+			return manager;
 		});
 	}
 

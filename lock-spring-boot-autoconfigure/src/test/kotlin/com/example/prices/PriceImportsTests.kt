@@ -64,7 +64,8 @@ internal class PriceImportsTests {
 		val node = with(JdbcNodeSettings.defaults()) {
 			JdbcNodeSettings(tablePrefix(), createTables(), maxClockSkew(), fenceRetention(), TestTimeouts.LIMIT)
 		}
-		return JdbcLocks.connect(PatientSettings.of("prices", "one", 1), database, node).confirmReleases()
+		return JdbcLocks.connect(PatientSettings.of("prices", "one", 1), database, node)
+			.also { QuorumLockManager.internalsOf(it).confirmReleases() }
 	}
 
 }

@@ -23,8 +23,10 @@ class ShedLockOnDatabaseTests {
 	@Test
 	void oneInstanceAtATimeHoldsTheLock() {
 		try (PostgresDatabase database = PostgresDatabase.create();
-				QuorumLockManager one = Managers.connect(database.dataSource()).confirmReleases();
-				QuorumLockManager two = Managers.connect(database.dataSource()).confirmReleases()) {
+				QuorumLockManager one = Managers.connect(database.dataSource());
+				QuorumLockManager two = Managers.connect(database.dataSource())) {
+			QuorumLockManager.internalsOf(one).confirmReleases();
+			QuorumLockManager.internalsOf(two).confirmReleases();
 			SimpleLock held = new QuorumLockProvider(one).lock(report()).orElseThrow();
 			assertThat(new QuorumLockProvider(two).lock(report())).isEmpty();
 			held.unlock();

@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
@@ -46,7 +47,7 @@ class LeakedLockDetectorTests {
 	@Test
 	void threadThatIsAliveOrNeedNotReleaseItsLockIsNotNamed() throws Exception {
 		Call another = new Call(this.client, LeaseRequest.of("another"));
-		this.client.manager().detach(acquireInAThreadThatEnds());
+		QuorumLockManager.internalsOf(this.client.manager()).detach(acquireInAThreadThatEnds());
 		this.detector.expect(another.result());
 		this.cluster.pass(Duration.ofMinutes(5));
 		assertThat(another.lease().isHeld()).isTrue();

@@ -190,7 +190,7 @@ class QuorumLockManagerTests {
 
 	@Test
 	void nestedExecuteKeepsTheLockIfTheOuterInvocationEndsMeanwhile() throws Exception {
-		SharedLease outer = this.manager.share(this.manager.acquire(ORDER));
+		SharedLease outer = QuorumLockManager.internalsOf(this.manager).share(this.manager.acquire(ORDER));
 		boolean held = outer.run(() -> this.manager.execute(ORDER, (lease) -> {
 			outer.leave().toCompletableFuture().join();
 			return lease.isHeld();

@@ -141,7 +141,7 @@ class LockOrderTests {
 		assertThatExceptionOfType(LockPolicyException.class).isThrownBy(() -> this.locks.acquire(request("a")));
 		assertThatExceptionOfType(LockPolicyException.class).isThrownBy(() -> this.locks.acquireAsync(request("a")));
 		assertThatExceptionOfType(LockPolicyException.class)
-			.isThrownBy(() -> this.locks.acquireWithOneOf(request("a/1"), List.of("former")));
+			.isThrownBy(() -> QuorumLockManager.internalsOf(this.locks).acquire(request("a/1"), List.of("former")));
 		assertThat(this.engine.requests()).isEqualTo(before);
 		assertThat(this.locks.tryAcquire(request("a"))).isPresent();
 		assertThat(held.isHeld()).isTrue();
@@ -182,7 +182,7 @@ class LockOrderTests {
 	void leasesThatAreLostOrBelongElsewhereAreNotHeld() throws Exception {
 		run("a lost; a detached; a released; a foreign");
 		this.engine.engine().revoke(this.locks.acquire(request("lost")));
-		this.locks.detach(this.locks.acquire(request("detached")));
+		QuorumLockManager.internalsOf(this.locks).detach(this.locks.acquire(request("detached")));
 		CompletableFuture.runAsync(this.locks.acquire(request("released"))::close).join();
 		this.locks.acquireAsync(request("foreign")).toCompletableFuture().join();
 		run("a");
@@ -192,7 +192,7 @@ class LockOrderTests {
 	@Test
 	void releasedLeaseOfARunningActionIsNotHeld() throws Exception {
 		run("a b");
-		this.locks.share(this.locks.acquire(request("b"))).run(() -> {
+		QuorumLockManager.internalsOf(this.locks).share(this.locks.acquire(request("b"))).run(() -> {
 			Lease.current().close();
 			run("a");
 			return null;

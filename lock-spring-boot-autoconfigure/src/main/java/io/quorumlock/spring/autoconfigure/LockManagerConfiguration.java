@@ -117,7 +117,10 @@ class LockManagerConfiguration {
 		}
 		listeners.orderedStream().forEach(manager.engine().monitor()::listen);
 		introduce(manager.engine().rollCall());
-		return properties.confirmRelease() ? manager.confirmReleases() : manager;
+		if (properties.confirmRelease()) {
+			QuorumLockManager.internalsOf(manager).confirmReleases();
+		}
+		return manager;
 	}
 
 	/**

@@ -57,9 +57,10 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 		QuorumSettings any = new QuorumSettings(settings.namespace(), "test", 1, settings.longestLeaseTime(),
 				Duration.ZERO, null, Duration.ofMillis(1), new ClockDrift(0, Duration.ZERO), RetrySettings.DEFAULTS,
 				Duration.ZERO);
-		return new QuorumLockManager(List.of(new NoNode("the LockManager was replaced", thread)), any, time, thread,
-				time.entropy(), ForkJoinPool.commonPool())
-			.onClose(thread::close);
+		QuorumLockManager manager = new QuorumLockManager(List.of(new NoNode("the LockManager was replaced", thread)),
+				any, time, thread, time.entropy(), ForkJoinPool.commonPool());
+		QuorumLockManager.internalsOf(manager).onClose(thread::close);
+		return manager;
 	}
 
 }

@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.util.function.Supplier;
 
+import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
@@ -41,8 +42,8 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 
 	@Override
 	public Object postProcessBeforeInitialization(Object bean, String name) {
-		if (bean instanceof QuorumLockManager locks) {
-			locks.executeIn(this.actions.get());
+		if (bean instanceof LockManager locks) {
+			QuorumLockManager.internalsOf(locks).executeIn(this.actions);
 		}
 		return bean;
 	}

@@ -57,7 +57,7 @@ class LockInCodeMeasurement {
 	}
 
 	private static void acquire(QuorumLockManager manager, ActionContext context) {
-		manager.executeIn(context);
+		QuorumLockManager.internalsOf(manager).executeIn(() -> context);
 		try {
 			manager.acquire(REQUEST).close();
 		}

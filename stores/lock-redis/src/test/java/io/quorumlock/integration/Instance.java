@@ -46,7 +46,8 @@ final class Instance implements AutoCloseable {
 		for (int i = 0; i < settings.uris().size(); i++) {
 			locks.node(RedisAddress.of("node-" + (i + 1), RedisURI.create(settings.uris().get(i))));
 		}
-		this.manager = locks.connect().confirmReleases();
+		this.manager = locks.connect();
+		QuorumLockManager.internalsOf(this.manager).confirmReleases();
 		this.election = new QuorumLeaderElection(this.manager, (role) -> settings.election(), this.events);
 	}
 

@@ -20,8 +20,10 @@ class RegistryOnDatabaseTests {
 	@Test
 	void oneInstanceAtATimeHoldsTheLock() throws Exception {
 		try (PostgresDatabase database = PostgresDatabase.create();
-				QuorumLockManager one = Managers.connect(database.dataSource()).confirmReleases();
-				QuorumLockManager two = Managers.connect(database.dataSource()).confirmReleases()) {
+				QuorumLockManager one = Managers.connect(database.dataSource());
+				QuorumLockManager two = Managers.connect(database.dataSource())) {
+			QuorumLockManager.internalsOf(one).confirmReleases();
+			QuorumLockManager.internalsOf(two).confirmReleases();
 			Lock held = new QuorumLockRegistry(one).obtain("report");
 			Lock other = new QuorumLockRegistry(two).obtain("report");
 			held.lock();

@@ -36,7 +36,7 @@ public final class LockHealthContributorAutoConfiguration {
 			ConfigurableListableBeanFactory beans) {
 		return new HealthIndicatorFactoryBean(() -> {
 			LockManager manager = lockManager.getObject();
-			if (hasNoStore(manager)) {
+			if (QuorumLockManager.internalsOf(manager).hasNoStore()) {
 				return () -> new HealthReport(HealthReport.Status.UP, Map.of("store", "none"));
 			}
 			LockHealthIndicator indicator = new LockHealthIndicator(manager,
@@ -46,12 +46,6 @@ public final class LockHealthContributorAutoConfiguration {
 				.withWaits((beans.getSingleton(JobCoordinator.BEAN_NAME) instanceof JobCoordinator jobs)
 						? jobs.describeLongWaits() : List.of());
 		});
-	}
-
-	private static boolean hasNoStore(LockManager manager) {
-		// A mock has no engine
-		return manager instanceof QuorumLockManager own
-				&& Optional.ofNullable(own.engine()).filter((engine) -> engine.store().isMissing()).isPresent();
 	}
 
 	/**

@@ -114,8 +114,7 @@ public final class SuspendingExecution extends ContinuationImpl {
 	private @Nullable Object afterWait(CarriedLeases outer, ReentrantJoin reentry, CompletableFuture<Lease> acquired,
 			@Nullable Object outcome) {
 		if (outcome instanceof Lease lease) {
-			return run(outer, reentry.with((this.locks instanceof QuorumLockManager manager) ? manager.share(lease)
-					: new SharedLease(this.locks, lease)));
+			return run(outer, reentry.with(QuorumLockManager.internalsOf(this.locks).share(lease)));
 		}
 		reentry.abandon();
 		// The caller may have been cancelled after the grant, but before it resumed

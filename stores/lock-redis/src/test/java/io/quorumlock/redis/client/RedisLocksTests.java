@@ -34,8 +34,9 @@ class RedisLocksTests {
 	@Test
 	void twoProcessesExcludeEachOther() throws InterruptedException {
 		try (RedisQuorum quorum = RedisQuorum.shared(3);
-				QuorumLockManager one = PatientNodes.locks("one", quorum.uris()).connect().confirmReleases();
+				QuorumLockManager one = PatientNodes.locks("one", quorum.uris()).connect();
 				QuorumLockManager other = PatientNodes.locks("other", quorum.uris()).connect()) {
+			QuorumLockManager.internalsOf(one).confirmReleases();
 			Voters.awaitAll(one);
 			assertThat(one.<Boolean, RuntimeException>execute(LeaseRequest.of("invoices"),
 					(lease) -> lease.isHeld() && isFree(other, "orders") && !isFree(other, "invoices")))

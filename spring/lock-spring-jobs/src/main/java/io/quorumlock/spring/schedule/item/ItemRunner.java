@@ -114,8 +114,7 @@ record ItemRunner(JobState job, Supplier<JobStore> store, TimeSource time, Appli
 	 * that the failure can still be saved.
 	 */
 	private @Nullable Instant deadline(LeaseRequest request) {
-		Duration maxHold = (this.locks instanceof QuorumLockManager own) ? own.engine().settings().maxHold(request)
-				: request.maxHold();
+		Duration maxHold = QuorumLockManager.internalsOf(this.locks).maxHold(request);
 		return (maxHold == null) ? null
 				: this.time.now().plus(maxHold).minus(Collections.min(List.of(maxHold.dividedBy(10), TIME_TO_SAVE)));
 	}

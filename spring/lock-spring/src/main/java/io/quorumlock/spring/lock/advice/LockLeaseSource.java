@@ -12,10 +12,10 @@ import io.quorumlock.LockName;
 import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.internal.LeaseScope;
-import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.LockManagerInternals;
 import io.quorumlock.quorum.order.CallingMethod;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
@@ -73,17 +73,14 @@ record LockLeaseSource(LockManager locks, LeaseRequest request, List<String> leg
 	public Lease acquire() {
 		CallingMethod calling = new CallingMethod(this.definition.style().method());
 		try (calling) {
-			Lease lease = (!this.legacyKeys.isEmpty() && this.locks instanceof QuorumLockManager chooser)
-					? chooser.acquireWithOneOf(this.request, this.legacyKeys)
-					: LibraryRequest.run(() -> this.locks.acquire(withFirstLegacyKey()));
+			Lease lease = internals().acquire(this.request, this.legacyKeys);
 			if (lease == null && MockitoMocks.isMock(this.locks)) {
 				return LeaseScope.unlocked();
 			}
-			if (this.definition.style().returnStyle() != ReturnStyle.DIRECT
-					&& this.locks instanceof QuorumLockManager manager) {
+			if (this.definition.style().returnStyle() != ReturnStyle.DIRECT) {
 				// The thread that completes the future releases the lease, so the calling
 				// thread may end first without a warning
-				manager.detach(lease);
+				internals().detach(lease);
 			}
 			return lease;
 		}
@@ -113,37 +110,19 @@ record LockLeaseSource(LockManager locks, LeaseRequest request, List<String> leg
 	public CompletionStage<Lease> acquireAsync() {
 		CallingMethod calling = new CallingMethod(this.definition.style().method());
 		try (calling) {
-			return requestAsync();
+			CompletionStage<Lease> lease = internals().acquireAsync(this.request, this.legacyKeys);
+			return MockitoMocks.isMock(this.locks) ? MockitoMocks.orUnlocked(lease) : lease;
 		}
-	}
-
-	private CompletionStage<Lease> requestAsync() {
-		CompletionStage<Lease> lease = (!this.legacyKeys.isEmpty() && this.locks instanceof QuorumLockManager chooser)
-				? chooser.acquireWithOneOfAsync(this.request, this.legacyKeys)
-				: this.locks.acquireAsync(withFirstLegacyKey());
-		return MockitoMocks.isMock(this.locks) ? MockitoMocks.orUnlocked(lease) : lease;
-	}
-
-	/**
-	 * Returns the request with the first legacy key added, if there is one. This is for a
-	 * lock manager that the application defines, which cannot choose among several keys.
-	 */
-	private LeaseRequest withFirstLegacyKey() {
-		LeaseRequest plain = this.request;
-		if (this.legacyKeys.isEmpty()) {
-			return plain;
-		}
-		LockName lock = new LockName(lock().name(), List.of(lock().keys().get(0), this.legacyKeys.get(0)),
-				lock().scope());
-		return new LeaseRequest(lock, plain.leaseTime(), plain.waitTime(), plain.maxHold(), plain.minHold(),
-				plain.retain(), plain.permits());
 	}
 
 	@Override
 	public SharedLease share(Lease lease) {
 		Lease shared = (this.observed != null) ? ObservedLease.of(lease, this.observed) : lease;
-		return (this.locks instanceof QuorumLockManager manager) ? manager.share(shared)
-				: new SharedLease(this.locks, shared);
+		return internals().share(shared);
+	}
+
+	private LockManagerInternals internals() {
+		return QuorumLockManager.internalsOf(this.locks);
 	}
 
 	@Override

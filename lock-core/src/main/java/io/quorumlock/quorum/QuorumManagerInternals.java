@@ -1,0 +1,72 @@
+package io.quorumlock.quorum;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.internal.LibraryRequest;
+import io.quorumlock.internal.SharedLease;
+import io.quorumlock.quorum.engine.ActionContext;
+import io.quorumlock.quorum.engine.LockManagerInternals;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The internals of the library's lock manager. The manager does not implement the
+ * interface itself, because its methods would then be public. A proxy of the manager
+ * would also have them, and would share leases in the name of its target.
+ */
+record QuorumManagerInternals(QuorumLockManager locks) implements LockManagerInternals {
+
+	@Override
+	public Lease acquire(LeaseRequest request, List<String> legacyKeys) throws InterruptedException {
+		return legacyKeys.isEmpty() ? LibraryRequest.run(() -> this.locks.acquire(request))
+				: this.locks.acquireWithOneOf(request, legacyKeys);
+	}
+
+	@Override
+	public CompletionStage<Lease> acquireAsync(LeaseRequest request, List<String> legacyKeys) {
+		return legacyKeys.isEmpty() ? this.locks.acquireAsync(request)
+				: this.locks.acquireWithOneOfAsync(request, legacyKeys);
+	}
+
+	@Override
+	public SharedLease share(Lease lease) {
+		return this.locks.share(lease);
+	}
+
+	@Override
+	public void detach(Lease lease) {
+		this.locks.detach(lease);
+	}
+
+	@Override
+	public @Nullable Duration maxHold(LeaseRequest request) {
+		return this.locks.engine().settings().maxHold(request);
+	}
+
+	@Override
+	public boolean hasNoStore() {
+		// A mock has no engine
+		return Optional.ofNullable(this.locks.engine()).filter((engine) -> engine.store().isMissing()).isPresent();
+	}
+
+	@Override
+	public void executeIn(Supplier<? extends ActionContext> context) {
+		this.locks.executeIn(context.get());
+	}
+
+	@Override
+	public void confirmReleases() {
+		this.locks.confirmReleases();
+	}
+
+	@Override
+	public void onClose(Runnable task) {
+		this.locks.onClose(task);
+	}
+
+}
