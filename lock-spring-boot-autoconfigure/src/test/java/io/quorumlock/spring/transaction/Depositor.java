@@ -9,7 +9,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockException;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.jdbc.JdbcNodeSettings;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.PostgresDatabase;

@@ -18,7 +18,7 @@ import javax.sql.DataSource;
 import io.quorumlock.Lease;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;

@@ -31,13 +31,23 @@ class JdbcArchitectureTests {
 	}
 
 	@Test
-	void storeKnowsNothingOfConnectionsToNodes() {
+	void storeAndFenceKnowNothingOfConnectionsToNodes() {
 		noClasses().that()
-			.resideInAPackage("io.quorumlock.jdbc.store")
+			.resideInAnyPackage("io.quorumlock.jdbc.store", "io.quorumlock.jdbc.fence")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("io.quorumlock.jdbc", "io.quorumlock.jdbc.node", "io.quorumlock.node.connection",
 					"io.quorumlock.time")
+			.check(CLASSES);
+	}
+
+	@Test
+	void locksKnowNothingOfTheFence() {
+		noClasses().that()
+			.resideOutsideOfPackage("io.quorumlock.jdbc.fence")
+			.should()
+			.dependOnClassesThat()
+			.resideInAPackage("io.quorumlock.jdbc.fence")
 			.check(CLASSES);
 	}
 

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.jdbc.JdbcLocks;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.transaction.LeaseTransactionListener;
 import io.quorumlock.spring.transaction.TransactionFence;

@@ -6,7 +6,7 @@ import java.util.Objects;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;

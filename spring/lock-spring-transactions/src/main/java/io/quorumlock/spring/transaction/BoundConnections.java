@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.FenceSetupCommits.Work;
+import io.quorumlock.jdbc.fence.FenceSetupCommits.Work;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.spring.transaction.FenceCleanup.Scheduler;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;

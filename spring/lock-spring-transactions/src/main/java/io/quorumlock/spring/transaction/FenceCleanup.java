@@ -8,9 +8,9 @@ import java.util.function.Function;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.FenceSweep;
-import io.quorumlock.jdbc.store.FenceTable;
+import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceSweep;
+import io.quorumlock.jdbc.fence.FenceTable;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
 
+import io.quorumlock.jdbc.fence.FenceBlockerFinder;
+import io.quorumlock.jdbc.fence.UnreachableFenceException;
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.FenceBlockerFinder;
 import io.quorumlock.jdbc.store.ForeignTableException;
-import io.quorumlock.jdbc.store.UnreachableFenceException;
 
 /**
  * Decides whether a transaction may still commit after a statement of the fence has

@@ -12,11 +12,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.FenceSetupCommits;
-import io.quorumlock.jdbc.store.FenceSetupCommits.Work;
-import io.quorumlock.jdbc.store.FenceTables;
-import io.quorumlock.jdbc.store.UnreachableFenceException;
+import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceSetupCommits;
+import io.quorumlock.jdbc.fence.FenceSetupCommits.Work;
+import io.quorumlock.jdbc.fence.FenceTables;
+import io.quorumlock.jdbc.fence.UnreachableFenceException;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 

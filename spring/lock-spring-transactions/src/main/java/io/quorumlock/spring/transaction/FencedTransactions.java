@@ -12,7 +12,7 @@ import javax.sql.DataSource;
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
-import io.quorumlock.jdbc.store.FenceTable;
+import io.quorumlock.jdbc.fence.FenceTable;
 
 import org.springframework.core.Ordered;
 import org.springframework.jdbc.datasource.ConnectionHolder;

@@ -8,8 +8,8 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import io.quorumlock.Lease;
-import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.FenceBlockerFinder;
+import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceBlockerFinder;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

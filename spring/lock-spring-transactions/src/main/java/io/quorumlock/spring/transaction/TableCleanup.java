@@ -4,9 +4,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 
-import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.FenceBlockerFinder;
-import io.quorumlock.jdbc.store.FenceSweep;
+import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceBlockerFinder;
+import io.quorumlock.jdbc.fence.FenceSweep;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;

@@ -8,7 +8,7 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import io.quorumlock.LockName;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 

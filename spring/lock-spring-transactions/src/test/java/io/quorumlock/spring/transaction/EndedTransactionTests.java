@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import javax.sql.DataSource;
 
 import io.quorumlock.LockName;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.TestTimeouts;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresDatabase;

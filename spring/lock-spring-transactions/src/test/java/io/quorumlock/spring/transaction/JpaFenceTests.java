@@ -8,7 +8,7 @@ import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.time.Ticker;

@@ -14,7 +14,7 @@ import javax.sql.DataSource;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.spring.fake.FakeLease;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.Programs;

@@ -13,7 +13,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockName;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresDatabase;

@@ -87,7 +87,7 @@ public enum Dialect {
 		return this.product;
 	}
 
-	boolean isMySqlOrMariaDb() {
+	public boolean isMySqlOrMariaDb() {
 		return this == MYSQL || this == MARIADB;
 	}
 
@@ -208,12 +208,12 @@ public enum Dialect {
 	}
 
 	/** Returns the clause that share-locks the rows of a query. */
-	String shared() {
+	public String shared() {
 		return this.shared;
 	}
 
 	/** Returns the clause that locks a single row: shared, but exclusive on H2. */
-	String sharedRow() {
+	public String sharedRow() {
 		return this.shared.isEmpty() ? " for update" : this.shared;
 	}
 
@@ -226,7 +226,7 @@ public enum Dialect {
 	}
 
 	/** Returns the suffix of the script names. MariaDB uses the scripts of MySQL. */
-	String suffix() {
+	public String suffix() {
 		return ((this == MARIADB) ? MYSQL : this).name().toLowerCase(Locale.ROOT);
 	}
 

@@ -23,7 +23,7 @@ public final class ForeignTableException extends SQLException {
 	}
 
 	/** Explains a failure of a statement on one table, if that table lacks a column. */
-	static SQLException explain(String table, SQLException failure) {
+	public static SQLException explain(String table, SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());
 		return (state.equals("42703") || state.equals("42S22")) ? new ForeignTableException(table, failure) : failure;
 	}

@@ -8,18 +8,18 @@ import java.sql.SQLException;
  * wait, and would replace the timeout of all later statements of the connection. H2's own
  * limit is usually short enough, and is then left alone.
  */
-final class H2LockTimeout implements AutoCloseable {
+public final class H2LockTimeout implements AutoCloseable {
 
 	private final Connection connection;
 
 	/** The milliseconds to restore, or 0 if nothing was changed. */
 	private long former;
 
-	H2LockTimeout(Connection connection) {
+	public H2LockTimeout(Connection connection) {
 		this.connection = connection;
 	}
 
-	void lowerTo(int seconds) throws SQLException {
+	public void lowerTo(int seconds) throws SQLException {
 		long present = get(this.connection);
 		if (present > seconds * 1000L) {
 			this.former = present;

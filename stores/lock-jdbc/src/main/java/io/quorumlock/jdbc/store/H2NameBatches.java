@@ -38,7 +38,7 @@ final class H2NameBatches extends NameBatches {
 		catch (BatchUpdateException ex) {
 			// H2 carries on after a row that another instance has just added
 			for (SQLException each = ex; each != null; each = each.getNextException()) {
-				if (!SqlRunner.breaksConstraint(each)) {
+				if (!PlainSql.breaksConstraint(each)) {
 					throw each;
 				}
 			}

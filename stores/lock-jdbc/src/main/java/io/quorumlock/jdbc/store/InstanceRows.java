@@ -183,7 +183,7 @@ public final class InstanceRows {
 					+ "'), ?, " + expiry + ")" + this.runner.dialect.unlessPresent(), text, namespace, instance);
 		}
 		catch (SQLException ex) {
-			if (!SqlRunner.breaksConstraint(ex)) {
+			if (!PlainSql.breaksConstraint(ex)) {
 				throw ex;
 			}
 		}

@@ -230,8 +230,7 @@ final class LeaseStatements {
 	 * their keys, because a database may lock all rows that it looks at.
 	 */
 	String removeExpiredSessions(int count) {
-		return removeUnlocked("lock_session", "id",
-				"id in " + NameBatches.placeholders(count) + " and " + this.isExpired);
+		return removeUnlocked("lock_session", "id", "id in " + PlainSql.placeholders(count) + " and " + this.isExpired);
 	}
 
 	/**
@@ -266,8 +265,7 @@ final class LeaseStatements {
 
 	/** Returns the query of {@link #session} for several sessions. */
 	static String sessions(int count) {
-		return "select " + session("s", "one") + " from lock_session s where s.id in "
-				+ NameBatches.placeholders(count);
+		return "select " + session("s", "one") + " from lock_session s where s.id in " + PlainSql.placeholders(count);
 	}
 
 	/** Returns an insert of empty rows for a table {@code q} of names. */

@@ -149,8 +149,8 @@ final class MySqlLeaseTables extends SqlLeaseTables {
 		if (count == 2 * size) {
 			return List.of();
 		}
-		return (count > 0) ? rows.notDone(
-				prepareFor(size, MergedStatementParameters.READ + "in " + NameBatches.placeholders(size), rows.names))
+		return (count > 0) ? rows
+			.notDone(prepareFor(size, MergedStatementParameters.READ + "in " + PlainSql.placeholders(size), rows.names))
 				: requests;
 	}
 

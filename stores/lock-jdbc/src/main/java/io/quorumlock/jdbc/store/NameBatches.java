@@ -89,12 +89,8 @@ abstract class NameBatches {
 	}
 
 	private Set<String> select(List<String> names, String locking) throws SQLException {
-		String statement = "select name from lock_name where name in " + placeholders(names.size()) + locking;
+		String statement = "select name from lock_name where name in " + PlainSql.placeholders(names.size()) + locking;
 		return new HashSet<>(this.runner.prepareOnce(statement, names.toArray()).strings());
-	}
-
-	static String placeholders(int count) {
-		return "(?" + ", ?".repeat(count - 1) + ")";
 	}
 
 	/** Returns the values of a change, in the order of {@link #COLUMNS}. */

@@ -33,7 +33,7 @@ public final class NameColumnCodec {
 	 * beginning of the name and a digest if the name is too long, has a character that
 	 * the database cannot store, or ends with a blank, which MySQL ignores.
 	 */
-	static String of(String name, Connection connection) throws SQLException {
+	public static String of(String name, Connection connection) throws SQLException {
 		String storable = replaceForeign(name, connection, (character) -> "?");
 		if (name.length() <= MAX_LENGTH && name.indexOf('\0') < 0 && !name.endsWith(" ") && storable.equals(name)) {
 			return name;

@@ -10,10 +10,9 @@ import org.postgresql.jdbc.AutoSave;
  * Switches the option {@code autosave} of the PostgreSQL driver off, until it is closed.
  * With that option, the driver sets a savepoint before each statement. A row is then
  * written by a subtransaction, so that its incarnation marker looks like a copy. And when
- * the driver releases its savepoint, it also releases those that the {@link Fence} has
- * set.
+ * the driver releases its savepoint, it also releases those that the fence has set.
  */
-interface PostgresAutosave extends AutoCloseable {
+public interface PostgresAutosave extends AutoCloseable {
 
 	PostgresAutosave UNCHANGED = () -> {
 	};

@@ -99,7 +99,7 @@ public final class PrimaryKeyCheck {
 	/**
 	 * Explains a failure of a statement on a fence table, if that table lacks its key.
 	 */
-	static SQLException explainForFence(String table, SQLException failure) {
+	public static SQLException explainForFence(String table, SQLException failure) {
 		if (!MissingKeysException.STATE.equals(failure.getSQLState())) {
 			return failure;
 		}

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 
 /** Reads the current row of a result. */
 @FunctionalInterface
-interface RowMapper<T> {
+public interface RowMapper<T> {
 
 	T read(ResultSet row) throws SQLException;
 

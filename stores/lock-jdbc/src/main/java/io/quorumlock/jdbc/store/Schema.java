@@ -78,8 +78,7 @@ public final class Schema {
 	}
 
 	/**
-	 * The part of the script that creates the table of {@link Fence}, which any database
-	 * may have.
+	 * The part of the script that creates the fence table, which any database may have.
 	 */
 	public static String fenceScript(Dialect dialect, String prefix) {
 		return read("fence", dialect, prefix);
@@ -107,7 +106,7 @@ public final class Schema {
 	}
 
 	/** Puts the prefix of a user's tables in place of {@code lock_}. */
-	static String withPrefix(String prefix, String sql) {
+	public static String withPrefix(String prefix, String sql) {
 		return TABLE.matcher(sql).replaceAll(prefix);
 	}
 
@@ -122,8 +121,8 @@ public final class Schema {
 	 * would leave an error in the server's log.
 	 * @param suffixes the names of the tables, without their prefix
 	 */
-	static List<String> missingTables(Connection connection, Dialect dialect, String prefix, List<String> suffixes)
-			throws SQLException {
+	public static List<String> missingTables(Connection connection, Dialect dialect, String prefix,
+			List<String> suffixes) throws SQLException {
 		String query = suffixes.stream()
 			.map((suffix) -> exists(dialect, prefix + suffix))
 			.collect(Collectors.joining(", ", "select ", ""));

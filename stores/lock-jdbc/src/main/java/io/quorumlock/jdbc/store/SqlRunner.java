@@ -17,9 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class SqlRunner {
 
-	/** The first characters of the SQL states for a row that breaks a constraint. */
-	private static final String CONSTRAINT = "23";
-
 	final Connection connection;
 
 	final Dialect dialect;
@@ -111,16 +108,11 @@ final class SqlRunner {
 			return prepare(statement, values).executeUpdate() > 0;
 		}
 		catch (SQLException ex) {
-			if (breaksConstraint(ex)) {
+			if (PlainSql.breaksConstraint(ex)) {
 				return false;
 			}
 			throw ex;
 		}
-	}
-
-	/** Returns whether a statement has failed because a row breaks a constraint. */
-	static boolean breaksConstraint(SQLException failure) {
-		return String.valueOf(failure.getSQLState()).startsWith(CONSTRAINT);
 	}
 
 	/**

@@ -4,8 +4,8 @@
  * <p>
  * The column {@code fence} of {@code lock_name} is the highest token of a name, and
  * {@code fence_kept_until} says how long that token is kept. Neither has anything to do
- * with the fence table {@code lock_fence}, which {@link Fence} uses for the transactions
- * of the application. In the names of the column {@code texts} and the table
+ * with the fence table {@code lock_fence}, which the package {@code fence} uses for the
+ * transactions of the application. In the names of the column {@code texts} and the table
  * {@code lock_text}, "text" stands for a saved value.
  * <p>
  * An <em>incarnation</em> is the period since the database last may have lost data. Row 1

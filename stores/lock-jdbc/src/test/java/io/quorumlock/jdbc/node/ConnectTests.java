@@ -11,8 +11,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.JdbcNodeSettings;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.TableLocation;
 import io.quorumlock.node.Answer;

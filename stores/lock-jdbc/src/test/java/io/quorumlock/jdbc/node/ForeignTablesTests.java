@@ -5,10 +5,10 @@ import java.sql.SQLException;
 import java.util.List;
 
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceSweep;
+import io.quorumlock.jdbc.fence.FenceTables;
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.FenceSweep;
-import io.quorumlock.jdbc.store.FenceTables;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testing.RecordedLog;

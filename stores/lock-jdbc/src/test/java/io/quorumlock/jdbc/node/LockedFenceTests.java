@@ -5,9 +5,9 @@ import java.sql.SQLException;
 import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 
+import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceSweep;
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Fence;
-import io.quorumlock.jdbc.store.FenceSweep;
 import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.testkit.PostgresDatabase;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.jdbc.store.Fence;
 import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.MissingKeysException;
 import io.quorumlock.jdbc.store.Schema;

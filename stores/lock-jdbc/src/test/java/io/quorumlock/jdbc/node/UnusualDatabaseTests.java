@@ -11,7 +11,7 @@ import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.jdbc.JdbcNodeSettings;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Await;

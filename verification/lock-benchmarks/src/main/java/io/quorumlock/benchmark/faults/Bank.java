@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.quorumlock.benchmark.contestant.Contestant;
-import io.quorumlock.jdbc.store.Fence;
+import io.quorumlock.jdbc.fence.Fence;
 
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;

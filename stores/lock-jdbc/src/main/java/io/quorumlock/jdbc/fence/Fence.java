@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -8,6 +8,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.NameColumnCodec;
+import io.quorumlock.jdbc.store.PlainSql;
+import io.quorumlock.jdbc.store.PostgresAutosave;
+import io.quorumlock.jdbc.store.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -332,7 +337,7 @@ public final class Fence {
 			return entry.change("insert into lock_fence (token, name) values (?, ?)", List.of(token, key)) > 0;
 		}
 		catch (SQLException ex) {
-			if (SqlRunner.breaksConstraint(ex)) {
+			if (PlainSql.breaksConstraint(ex)) {
 				return false;
 			}
 			throw ex;

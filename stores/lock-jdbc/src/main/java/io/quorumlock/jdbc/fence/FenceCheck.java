@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,9 +10,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 
-import io.quorumlock.jdbc.store.Fence.Outcome;
-import io.quorumlock.jdbc.store.Fence.State;
-import io.quorumlock.jdbc.store.FenceTable.Access;
+import io.quorumlock.jdbc.fence.Fence.Outcome;
+import io.quorumlock.jdbc.fence.Fence.State;
+import io.quorumlock.jdbc.fence.FenceTable.Access;
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.H2LockTimeout;
+import io.quorumlock.jdbc.store.PlainSql;
+import io.quorumlock.jdbc.store.PostgresAutosave;
 import org.jspecify.annotations.Nullable;
 
 /**

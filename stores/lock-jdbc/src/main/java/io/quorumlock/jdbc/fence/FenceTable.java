@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 /**
  * One table of a {@link Fence}, as a connection reaches it.

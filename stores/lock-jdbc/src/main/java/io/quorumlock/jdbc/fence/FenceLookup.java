@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -8,7 +8,10 @@ import java.sql.Statement;
 import java.util.Locale;
 import java.util.function.IntSupplier;
 
-import io.quorumlock.jdbc.store.FenceTable.Access;
+import io.quorumlock.jdbc.fence.FenceTable.Access;
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.ForeignTableException;
+import io.quorumlock.jdbc.store.Schema;
 import org.jspecify.annotations.Nullable;
 
 /**

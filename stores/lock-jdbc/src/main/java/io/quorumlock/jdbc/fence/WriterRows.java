@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -11,8 +11,10 @@ import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.quorumlock.jdbc.store.Fence.Outcome;
-import io.quorumlock.jdbc.store.Fence.State;
+import io.quorumlock.jdbc.fence.Fence.Outcome;
+import io.quorumlock.jdbc.fence.Fence.State;
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.NameColumnCodec;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,10 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
 
-import io.quorumlock.jdbc.store.Fence.Outcome;
+import io.quorumlock.jdbc.fence.Fence.Outcome;
 
 /**
  * The rows that a transaction enters in one step. A {@link FenceCheck} chooses the

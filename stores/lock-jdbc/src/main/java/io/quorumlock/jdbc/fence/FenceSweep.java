@@ -1,10 +1,11 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
+import io.quorumlock.jdbc.store.Dialect;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -7,6 +7,9 @@ import java.sql.SQLTimeoutException;
 import java.time.Duration;
 import java.util.List;
 
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.PlainSql;
+import io.quorumlock.jdbc.store.PostgresDriver;
 import org.jspecify.annotations.Nullable;
 
 /**

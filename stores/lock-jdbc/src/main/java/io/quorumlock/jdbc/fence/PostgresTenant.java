@@ -1,10 +1,12 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+
+import io.quorumlock.jdbc.store.PlainSql;
 
 /**
  * The settings with which a transaction of PostgreSQL chooses its tenant. A rollback

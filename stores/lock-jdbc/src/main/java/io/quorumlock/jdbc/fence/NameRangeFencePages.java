@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -7,6 +7,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.PlainSql;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +35,7 @@ final class NameRangeFencePages implements FencePages {
 	/** How many names a statement has. */
 	private static final int NAMES = 500;
 
-	private static final String LISTED = " from lock_fence f where f.name in " + NameBatches.placeholders(NAMES);
+	private static final String LISTED = " from lock_fence f where f.name in " + PlainSql.placeholders(NAMES);
 
 	/**
 	 * Looks up each name alone. For a list of names, InnoDB may scan and lock the whole

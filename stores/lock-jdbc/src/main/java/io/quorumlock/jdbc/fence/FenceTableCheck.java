@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -6,7 +6,11 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 
-import io.quorumlock.jdbc.store.Fence.State;
+import io.quorumlock.jdbc.fence.Fence.State;
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.ForeignTableException;
+import io.quorumlock.jdbc.store.PlainSql;
+import io.quorumlock.jdbc.store.PrimaryKeyCheck;
 
 /**
  * The fence check of one transaction in one table of the {@link Fence}. It runs

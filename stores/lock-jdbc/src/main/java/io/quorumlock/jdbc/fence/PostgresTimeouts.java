@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 /**
  * Lets PostgreSQL itself limit how long a statement of the {@link Fence} waits. The

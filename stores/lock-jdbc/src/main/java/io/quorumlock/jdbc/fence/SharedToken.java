@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -13,8 +13,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 
-import io.quorumlock.jdbc.store.Fence.Outcome;
-import io.quorumlock.jdbc.store.Fence.State;
+import io.quorumlock.jdbc.fence.Fence.Outcome;
+import io.quorumlock.jdbc.fence.Fence.State;
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.NameColumnCodec;
 
 /**
  * A token with which several transactions of an instance enter the {@link Fence} side by

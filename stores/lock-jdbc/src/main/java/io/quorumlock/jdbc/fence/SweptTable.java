@@ -1,9 +1,16 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+
+import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.jdbc.store.ForeignTableException;
+import io.quorumlock.jdbc.store.H2LockTimeout;
+import io.quorumlock.jdbc.store.PlainSql;
+import io.quorumlock.jdbc.store.PostgresAutosave;
+import io.quorumlock.jdbc.store.RowMapper;
 
 /**
  * A fence table on a connection that a {@link FenceSweep} has borrowed from the
@@ -100,7 +107,7 @@ final class SweptTable implements AutoCloseable {
 			}, List.of(row, token)) > 0;
 		}
 		catch (SQLException ex) {
-			if (this.dialect == Dialect.H2 && SqlRunner.breaksConstraint(ex)) {
+			if (this.dialect == Dialect.H2 && PlainSql.breaksConstraint(ex)) {
 				return false;
 			}
 			throw ex;

@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,8 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.jdbc.fence;
 
 import java.sql.SQLException;
 
+import io.quorumlock.jdbc.store.Dialect;
 import org.jspecify.annotations.Nullable;
 
 /**
