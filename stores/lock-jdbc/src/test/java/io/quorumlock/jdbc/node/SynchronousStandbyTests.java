@@ -2,7 +2,6 @@ package io.quorumlock.jdbc.node;
 
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
@@ -16,6 +15,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.testing.ManualTicker;
 import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testing.Tokens;
@@ -53,13 +53,13 @@ class SynchronousStandbyTests {
 	@Test
 	void savesStayAwayFromTheServerForAWhileAfterAnUnconfirmedOne() {
 		RecordedStatements statements = new RecordedStatements();
-		AtomicLong nanos = new AtomicLong();
+		ManualTicker ticker = new ManualTicker();
 		SessionId ann = new SessionId("ann");
 		long millis = TestTimeouts.LEASE_TIME.toMillis();
 		try (PostgresServer server = PostgresServer.start();
 				RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName());
 				DatabaseClient client = new DatabaseClient(statements.of(server.dataSource()),
-						JdbcNodeSettings.defaults(), UnaryOperator.identity(), new ManualTicker(nanos))
+						JdbcNodeSettings.defaults(), UnaryOperator.identity(), ticker)
 					.connected()) {
 			long token = Tokens.now();
 			AtomicInteger revision = new AtomicInteger();
@@ -77,7 +77,7 @@ class SynchronousStandbyTests {
 			assertThat(log.lines()).anyMatch((line) -> line.contains("synchronous standby"));
 			waitFor(server, "");
 			Await.until("a save is confirmed", () -> {
-				nanos.addAndGet(Duration.ofSeconds(1).toNanos());
+				ticker.advance(Duration.ofSeconds(1));
 				return save.get();
 			}, Answer.Ok.class::isInstance);
 		}

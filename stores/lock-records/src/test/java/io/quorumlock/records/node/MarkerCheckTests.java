@@ -14,8 +14,8 @@ import io.quorumlock.records.node.RecordStore.Reading;
 import io.quorumlock.records.node.RecordStore.Write;
 import io.quorumlock.records.node.RecordStore.Written;
 import io.quorumlock.records.testing.ForwardingStore;
-import io.quorumlock.records.testing.ManualTicker;
 import io.quorumlock.records.testing.MemoryRecords;
+import io.quorumlock.testing.ManualTicker;
 import io.quorumlock.time.Entropy;
 import org.junit.jupiter.api.Test;
 

@@ -8,8 +8,8 @@ import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
 import io.quorumlock.records.node.RecordStore.Stored;
-import io.quorumlock.records.testing.ManualTicker;
 import io.quorumlock.records.testing.MemoryRecords;
+import io.quorumlock.testing.ManualTicker;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

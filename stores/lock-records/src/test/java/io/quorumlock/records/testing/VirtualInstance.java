@@ -16,6 +16,7 @@ import io.quorumlock.records.node.RecordStore.Reading;
 import io.quorumlock.records.node.RecordStore.Write;
 import io.quorumlock.records.node.RecordStore.Written;
 import io.quorumlock.records.node.RecordVoter;
+import io.quorumlock.testing.ManualTicker;
 import io.quorumlock.time.Entropy;
 
 import static org.assertj.core.api.Assertions.assertThat;

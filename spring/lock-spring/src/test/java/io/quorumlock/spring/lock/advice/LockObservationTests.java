@@ -13,7 +13,9 @@ import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationHandler;
 import io.micrometer.observation.ObservationRegistry;
 import io.micrometer.observation.tck.TestObservationRegistryAssert;
+import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
@@ -29,6 +31,7 @@ import io.quorumlock.spring.observation.LockObservation;
 import io.quorumlock.spring.observation.LockObservationContext;
 import io.quorumlock.spring.observation.call.CallObservation;
 import io.quorumlock.spring.observation.call.CallObservations;
+import io.quorumlock.testing.ManualTicker;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -85,8 +88,17 @@ class LockObservationTests {
 
 	@Test
 	void waitIsMeasuredUntilTheLockIsAcquired() {
-		this.ticker.step = Duration.ofMillis(250).toNanos();
-		this.jobs.run("7");
+		FakeLockManager slow = new FakeLockManager() {
+
+			@Override
+			public Lease acquire(LeaseRequest request) throws InterruptedException {
+				LockObservationTests.this.ticker.advance(Duration.ofMillis(250));
+				return super.acquire(request);
+			}
+
+		};
+		this.target.body = () -> this.ticker.advance(Duration.ofSeconds(1));
+		LockedProxies.observed(slow, this.target, AmbientTransaction.NONE, this.observations).run("7");
 		assertThat(this.spans.span("lock job").getTags()).containsEntry("lock.wait", "250");
 	}
 
@@ -366,26 +378,6 @@ class LockObservationTests {
 		@Override
 		public boolean supportsContext(Observation.Context context) {
 			return true;
-		}
-
-	}
-
-	/** A clock that moves on each time it is read. */
-	private static final class ManualTicker implements Ticker {
-
-		private long step;
-
-		private long nanos;
-
-		@Override
-		public long nanos() {
-			this.nanos += this.step;
-			return this.nanos;
-		}
-
-		@Override
-		public long wallMicros() {
-			return 0;
 		}
 
 	}

@@ -13,7 +13,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.testing.ManualTicker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,7 +32,8 @@ class WouldHaveBlockedReporterTests {
 
 	private final ListAppender<ILoggingEvent> appender = new ListAppender<>();
 
-	private final ManualTicker ticker = new ManualTicker();
+	// A monotonic clock may begin just before it overflows
+	private final ManualTicker ticker = new ManualTicker(Long.MAX_VALUE - 10);
 
 	private final List<LockWouldHaveBlocked> told = new ArrayList<>();
 
@@ -61,12 +62,12 @@ class WouldHaveBlockedReporterTests {
 		WouldHaveBlockedReporter blocks = blocks(this.told::add);
 		blocks.refused(ORDER, new LockNotAcquiredException(ORDER, Duration.ZERO, "shop-2"));
 		blocks.refused(LockName.of("orders", "43"), new LockNotAcquiredException(ORDER, Duration.ZERO));
-		this.ticker.nanos += Duration.ofSeconds(59).toNanos();
+		this.ticker.advance(Duration.ofSeconds(59));
 		blocks.lost(ORDER, "gone");
 		assertThat(lines()).hasSize(1);
 		blocks.refused(LockName.of("stock"), new QuorumUnavailableException(ORDER, Duration.ZERO, 1, List.of()));
 		assertThat(lines()).hasSize(2);
-		this.ticker.nanos += Duration.ofSeconds(1).toNanos();
+		this.ticker.advance(Duration.ofSeconds(1));
 		blocks.lost(ORDER, "gone");
 		assertThat(lines()).hasSize(3);
 		assertThat(lines().get(0))
@@ -96,23 +97,6 @@ class WouldHaveBlockedReporterTests {
 			.filter((line) -> line.getLevel().equals(Level.INFO))
 			.map(ILoggingEvent::getFormattedMessage)
 			.toList();
-	}
-
-	private static final class ManualTicker implements Ticker {
-
-		// Where monotonic clocks may well begin
-		private long nanos = Long.MAX_VALUE - 10;
-
-		@Override
-		public long nanos() {
-			return this.nanos;
-		}
-
-		@Override
-		public long wallMicros() {
-			return 0;
-		}
-
 	}
 
 }
