@@ -31,7 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that a native image has the resources without which no lock can be taken.
  */
-@Tag("gate")
+@Tag("slow")
 class NativeImageTests {
 
 	private static final Pattern OURS = Pattern

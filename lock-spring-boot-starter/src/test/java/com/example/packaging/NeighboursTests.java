@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests that an application behaves with the starter as it did without.
  */
-@Tag("gate")
+@Tag("slow")
 class NeighboursTests {
 
 	/** What the starter brings that other starters do not. */

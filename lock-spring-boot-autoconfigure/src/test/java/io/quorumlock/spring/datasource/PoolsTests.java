@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * each pool runs with a known and an unknown wrapper, and each wrapper with some pool;
  * {@code -Dcrossing} runs all combinations.
  */
-@Tag("gate")
+@Tag("slow")
 class PoolsTests {
 
 	private static final AtomicInteger cases = new AtomicInteger();

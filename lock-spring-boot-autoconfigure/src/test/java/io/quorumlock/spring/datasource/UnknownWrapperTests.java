@@ -17,6 +17,7 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.datasource.DelegatingDataSource;
@@ -43,6 +44,7 @@ class UnknownWrapperTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void locksLeaveTheFormerDatabaseWhenItsPoolIsClosed() {
 		try (PostgresDatabase blue = PostgresDatabase.create();
 				PostgresDatabase green = PostgresDatabase.create();

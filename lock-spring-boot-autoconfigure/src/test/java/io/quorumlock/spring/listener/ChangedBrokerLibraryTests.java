@@ -58,7 +58,7 @@ import static org.mockito.Mockito.withSettings;
  * What happens if a later version of a messaging library lacks something. The libraries
  * are real, and their connections are mocks.
  */
-@Tag("gate")
+@Tag("slow")
 @ExtendWith(RenamingExtension.class)
 class ChangedBrokerLibraryTests {
 

@@ -42,7 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** What happens if a later version of Hibernate lacks something that the refresh uses. */
-@Tag("gate")
+@Tag("slow")
 @ExtendWith(RenamingExtension.class)
 class ChangedHibernateTests {
 

@@ -103,6 +103,7 @@ class CanILoseAnUpdateTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void onMariaDbWithSnapshotIsolationSwitchedOver() throws Exception {
 		String url = SharedDatabases.mariaDb();
 		boolean byDefault = hasSnapshotIsolationByDefault(url);

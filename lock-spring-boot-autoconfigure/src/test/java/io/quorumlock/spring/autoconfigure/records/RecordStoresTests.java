@@ -169,6 +169,7 @@ class RecordStoresTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void locksMoveBetweenAnyStoresWithoutAStop() {
 		try (RedisServer redis = RedisServer.shared()) {
 			List<String> steps = List.of("datasource", "datasource,mongodb", "mongodb", "mongodb," + etcd(), etcd(),

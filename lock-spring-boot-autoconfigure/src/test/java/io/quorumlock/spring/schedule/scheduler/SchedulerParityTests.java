@@ -91,6 +91,7 @@ class SchedulerParityTests {
 
 	@ParameterizedTest
 	@MethodSource("setups")
+	@Tag("slow")
 	void runThatIsTakenOver(Setup setup) {
 		assertParity(setup, "takenOver", 1);
 	}

@@ -13,6 +13,7 @@ import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +69,7 @@ class SchedulerSettingsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void nothingIsTakenOverBeforeTheInitialDelay() {
 		Instance former = this.deployment.start(Hourly.class, new Probe("first", "second"), TWO_THREADS);
 		former.probe().await("first", 1);

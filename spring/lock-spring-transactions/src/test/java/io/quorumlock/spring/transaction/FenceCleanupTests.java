@@ -125,6 +125,7 @@ class FenceCleanupTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
+	@Tag("slow")
 	void anotherInstanceContinuesWhereAStoppedOneHasLeftOff(String database) throws SQLException {
 		start(database);
 		fill("a", 1, 0);
