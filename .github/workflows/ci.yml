@@ -42,8 +42,6 @@ jobs:
       - name: Run the gate
         # A step that runs out of time fails, so the reports are kept. A job that runs out of time is cancelled.
         timeout-minutes: 90
-        env:
-          LOCAL_REPOSITORY: /root/.m2/repository
         run: .ci/run
       - name: Keep what the tests have printed
         if: failure()

@@ -147,6 +147,12 @@
 					</execution>
 				</executions>
 			</plugin>
+			<plugin>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<forkCount>${tests.forks}</forkCount>
+				</configuration>
+			</plugin>
 		</plugins>
 	</build>
 </project>

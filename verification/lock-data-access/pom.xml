@@ -117,4 +117,15 @@
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
+
+	<build>
+		<plugins>
+			<plugin>
+				<artifactId>maven-surefire-plugin</artifactId>
+				<configuration>
+					<forkCount>${tests.forks}</forkCount>
+				</configuration>
+			</plugin>
+		</plugins>
+	</build>
 </project>
