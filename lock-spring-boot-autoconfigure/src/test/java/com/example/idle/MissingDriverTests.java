@@ -21,6 +21,7 @@ import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.FreePorts;
 import io.r2dbc.spi.ConnectionFactory;
 import io.r2dbc.spi.ConnectionFactoryOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,6 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
  * dependency is missing. All addresses are those of closed ports. The class is outside of
  * the packages of the library, so that its beans count as those of an application.
  */
+@Tag("gate")
 class MissingDriverTests {
 
 	private static final String HOST = "127.0.0.1:" + FreePorts.next();

@@ -15,6 +15,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.listener.LeaderContainers;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -37,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * Tests a context that has the starter but no store, as in a test that leaves the
  * database out.
  */
+@Tag("gate")
 class WithoutAStoreTests {
 
 	private static final String ADVICE = "To run without locks, set 'lock.enabled=false'";

@@ -12,6 +12,7 @@ import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.TestTimeouts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -36,6 +37,7 @@ import static org.mockito.Mockito.verify;
  * Applications with another {@link LockManager} than that of the starter.
  */
 @SpringBootTest(classes = ReplacedLockManagerTests.Application.class, properties = "lock.nodes=datasource")
+@Tag("gate")
 class ReplacedLockManagerTests {
 
 	@MockitoBean

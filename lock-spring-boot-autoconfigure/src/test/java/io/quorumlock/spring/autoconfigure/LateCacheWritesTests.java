@@ -15,6 +15,7 @@ import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link AsyncCacheWriteWarning}, with the Redis cache of Spring Data Redis 4.
  */
+@Tag("gate")
 class LateCacheWritesTests {
 
 	private static RedisQuorum redis;

@@ -8,6 +8,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.test.autoconfigure.AutoConfigureTestLocks;
 import io.quorumlock.testkit.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @SpringBootTest(webEnvironment = WebEnvironment.NONE,
 		properties = { "sample.report-cron=-", "sample.settlement-cron=-" })
 @AutoConfigureTestLocks
+@Tag("gate")
 class OrderFeaturesTests {
 
 	@Autowired

@@ -25,6 +25,7 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -41,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link LockConsoleEndpoint} over HTTP, with two instances on real Redis
  * servers: one holds locks and leads, the other is asked.
  */
+@Tag("gate")
 class LockConsoleEndpointTests {
 
 	private static final String PATH = "/actuator/lockconsole";

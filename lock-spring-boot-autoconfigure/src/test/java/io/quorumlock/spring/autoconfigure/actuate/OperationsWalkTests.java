@@ -25,6 +25,7 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.TestTimeouts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -43,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Tests for the endpoints {@code locks} and {@code auditevents} over HTTP and on real
  * Redis servers; what they answer is what the documentation shows.
  */
+@Tag("gate")
 class OperationsWalkTests {
 
 	private static final Path PAGE = Project.ROOT.resolve("src/docs/operations.adoc");

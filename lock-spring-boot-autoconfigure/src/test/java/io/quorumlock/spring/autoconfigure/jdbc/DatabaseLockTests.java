@@ -21,6 +21,7 @@ import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -54,6 +55,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * Applications with a database.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("gate")
 class DatabaseLockTests {
 
 	private static final String HELD = "select name, holder from lock_name where holder is not null";

@@ -13,6 +13,7 @@ import io.quorumlock.spring.reads.SessionCacheRefresher;
 import io.quorumlock.testkit.PostgresDatabase;
 import jakarta.persistence.EntityManagerFactory;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,6 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Follows the remedies for transactions that can lose updates. Each test first sees the
  * warning, and then does what it says.
  */
+@Tag("gate")
 class TransactionAdviceTests {
 
 	private final PostgresDatabase database = PostgresDatabase.create();

@@ -10,6 +10,7 @@ import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests that each kind of method that Spring can schedule also works with a lock, and
  * then runs once for two instances.
  */
+@Tag("gate")
 class ScheduledMethodKindsTests {
 
 	private final Deployment deployment = new Deployment();

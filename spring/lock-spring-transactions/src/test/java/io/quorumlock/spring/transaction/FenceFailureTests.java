@@ -24,6 +24,7 @@ import io.quorumlock.spring.transaction.FailingPool.Fault;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.time.Ticker;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -43,6 +44,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * generated cases, each call fails on each path, and those that control the transaction
  * meet each fault.
  */
+@Tag("gate")
 class FenceFailureTests {
 
 	private static final String H2 = "jdbc:h2:mem:fenceFailures;QUERY_CACHE_SIZE=64;LOCK_TIMEOUT=3600000";

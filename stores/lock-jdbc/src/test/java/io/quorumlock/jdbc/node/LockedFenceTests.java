@@ -13,6 +13,7 @@ import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ class LockedFenceTests {
 	private final Fence fence = new Fence("lock_");
 
 	@Test
+	@Tag("gate")
 	void startDoesNotWaitOnPostgres() throws SQLException {
 		try (PostgresDatabase database = PostgresDatabase.create()) {
 			assertThat(startWhileLocked(database.url(), "lock table lock_fence")).isEqualTo("public");

@@ -14,6 +14,7 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What PostgreSQL notices of what administrators do to its tables. For the server itself,
  * see {@link PostgresRestartTests} and {@link FailoverTests}.
  */
+@Tag("gate")
 class PostgresMarkerTests extends MarkerContract {
 
 	private static PostgresDatabase database;

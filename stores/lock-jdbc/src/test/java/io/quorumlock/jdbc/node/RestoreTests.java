@@ -43,6 +43,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
  * An instance runs while PostgreSQL is at one of the steps of a restore. The deep area
  * {@code operations} restores real dumps.
  */
+@Tag("gate")
 class RestoreTests {
 
 	private static final SessionId ANN = new SessionId("ann");

@@ -12,11 +12,13 @@ import io.quorumlock.records.testing.MemoryRecords;
 import io.quorumlock.records.testing.RecordStoreContract;
 import io.quorumlock.records.testing.SharedNumber;
 import io.quorumlock.testkit.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Shows that the records in memory, on which other tests rely, are a valid store. */
+@Tag("gate")
 class MemoryStoreContractTests extends RecordStoreContract {
 
 	private final MemoryRecords records = new MemoryRecords();
