@@ -75,10 +75,15 @@ final class JarCheck {
 
 	/**
 	 * Returns the name that Java derives from the file name of a jar. The jars of version
-	 * 0.5 had no other name, so applications on the module path require this one.
+	 * 0.5 had no other name, so applications on the module path require this one. That of
+	 * the auto-configuration belongs to a descriptor, which passes on all Spring modules.
 	 */
 	private static String javaModuleName(String module) {
-		return module.replace('-', '.');
+		return switch (module) {
+			case "lock-spring-module-path" -> "lock.spring.boot.autoconfigure";
+			case "lock-spring-boot-autoconfigure" -> "lock.spring.boot.wiring";
+			default -> module.replace('-', '.');
+		};
 	}
 
 	private void inspectCompanion(Path file, String module, boolean hasCode, String suffix) throws IOException {

@@ -50,7 +50,7 @@ class NativeImageTests {
 			System.setProperty(NODES, redis.uri());
 			List<Path> ours = OwnClassPath.ofTest().filter(NativeImageTests::isOurs).toList();
 			// The core, the auto-configuration and the modules in "spring"
-			assertThat(ours).hasSize(9);
+			assertThat(ours).hasSize(10);
 			for (Path each : ours) {
 				copyWhatIsKept(each);
 			}

@@ -45,6 +45,7 @@ import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
 import io.quorumlock.spring.method.job.JobSupport;
+import io.quorumlock.spring.module.OpenedPackages;
 import io.quorumlock.spring.observation.LockObservationConvention;
 import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
@@ -85,6 +86,14 @@ import org.springframework.core.env.Environment;
 @Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 @Import({ AutoProxyRegistrar.class, JobConfiguration.class })
 class AnnotatedMethodConfiguration {
+
+	static {
+		// On the module path, the class is only there if its module is required
+		ModuleLayer layer = AnnotatedMethodConfiguration.class.getModule().getLayer();
+		if (layer != null && layer.findModule(OpenedPackages.MODULE).isPresent()) {
+			OpenedPackages.passOn();
+		}
+	}
 
 	@Bean
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -34,6 +35,8 @@ class PublishedModulesTests {
 	private static final String NEEDED_BY_APPLICATIONS = "//dependency"
 			+ "[groupId='io.quorumlock' and not(scope='test')]";
 
+	private static final Pattern REQUIRES = Pattern.compile("(?m)^\\s*requires (.+);");
+
 	@Test
 	void bomHasThemAll() throws Exception {
 		assertThat(texts("lock-bom/pom.xml", MODULES_OF_OURS)).containsExactlyElementsOf(published());
@@ -59,22 +62,17 @@ class PublishedModulesTests {
 	}
 
 	@Test
-	void moduleDescriptorExportsEachPackageAndPassesOnEachSpringModule() throws Exception {
-		String module = "lock-spring-boot-autoconfigure";
-		String descriptor = Files.readString(Project.ROOT.resolve(module + "/src/main/module/module-info.java"));
-		assertThat(names("exports", descriptor)).containsExactlyInAnyOrderElementsOf(packages(module));
-		assertThat(names("requires transitive", descriptor)).containsExactlyInAnyOrderElementsOf(
-				publishedDirectories().filter((each) -> each.equals("lock-core") || each.startsWith("spring/"))
-					.map((each) -> each.replace("spring/", "").replace('-', '.'))
-					.toList());
-	}
-
-	private static List<String> names(String directive, String descriptor) {
-		return Pattern.compile(directive + " (\\S+);")
-			.matcher(descriptor)
-			.results()
-			.map((found) -> found.group(1))
-			.toList();
+	void moduleDescriptorRequiresTheSpringModulesAndNoOtherLibrary() throws Exception {
+		String own = "spring/lock-spring-module-path";
+		List<String> expected = new ArrayList<>();
+		for (String module : publishedDirectories().toList()) {
+			if (module.matches("lock-core|spring/.*|lock-spring-boot-autoconfigure") && !module.equals(own)) {
+				expected.add("transitive " + texts(module + "/pom.xml", "//java-module.name").get(0));
+			}
+		}
+		String descriptor = Files.readString(Project.ROOT.resolve(own + "/src/main/module/module-info.java"));
+		assertThat(REQUIRES.matcher(descriptor).results().map((found) -> found.group(1)))
+			.containsExactlyInAnyOrderElementsOf(expected);
 	}
 
 	private static List<String> packages(String module) {

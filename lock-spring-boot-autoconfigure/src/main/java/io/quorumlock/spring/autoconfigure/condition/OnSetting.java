@@ -2,8 +2,6 @@ package io.quorumlock.spring.autoconfigure.condition;
 
 import java.util.Objects;
 
-import io.quorumlock.spring.autoconfigure.module.ModuleAccess;
-
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;
 import org.springframework.boot.autoconfigure.condition.SpringBootCondition;
@@ -14,10 +12,6 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /** The condition of {@link ConditionalOnSetting}. */
 class OnSetting extends SpringBootCondition {
-
-	static {
-		ModuleAccess.ensure();
-	}
 
 	@Override
 	public ConditionOutcome getMatchOutcome(ConditionContext context, AnnotatedTypeMetadata metadata) {

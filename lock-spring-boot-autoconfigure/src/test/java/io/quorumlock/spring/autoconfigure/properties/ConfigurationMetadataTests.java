@@ -123,7 +123,8 @@ class ConfigurationMetadataTests {
 	private static List<String> sources() {
 		return Project.modules()
 			.stream()
-			.filter((module) -> module.endsWith("lock-spring-boot-autoconfigure") || module.getParent().endsWith("spring"))
+			.filter((module) -> module.endsWith("lock-spring-boot-autoconfigure")
+					|| module.getParent().endsWith("spring"))
 			.flatMap((module) -> sources(module.resolve("src/main/java")).stream())
 			.toList();
 	}
