@@ -19,7 +19,8 @@ public final class PropertyMetadata {
 
 	private static final String FILE = "META-INF/spring-configuration-metadata.json";
 
-	private static final Pattern OURS = Pattern.compile(".*/lock-spring[a-z-]*(/target/classes|-\\d[^/]*\\.jar!)/" + FILE);
+	private static final Pattern OURS = Pattern
+		.compile(".*/lock-spring[a-z-]*(/target/classes|-\\d[^/]*\\.jar!)/" + FILE);
 
 	private PropertyMetadata() {
 	}
