@@ -42,6 +42,13 @@
 	<build>
 		<plugins>
 			<plugin>
+				<artifactId>maven-jar-plugin</artifactId>
+				<configuration>
+					<!-- The next plugin refuses the jar of an earlier build, which has the descriptor already -->
+					<forceCreation>true</forceCreation>
+				</configuration>
+			</plugin>
+			<plugin>
 				<!-- The compiler cannot compile the descriptor, because it requires a module that is built later -->
 				<groupId>org.moditect</groupId>
 				<artifactId>moditect-maven-plugin</artifactId>
