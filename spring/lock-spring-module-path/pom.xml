@@ -28,6 +28,12 @@
 
 		<!-- Test -->
 		<dependency>
+			<groupId>io.quorumlock</groupId>
+			<artifactId>lock-testkit</artifactId>
+			<version>${project.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.assertj</groupId>
 			<artifactId>assertj-core</artifactId>
 			<scope>test</scope>

@@ -17,6 +17,6 @@ module lock.spring.boot.autoconfigure {
 	requires transitive lock.spring.messaging;
 	requires transitive lock.spring.transactions;
 
-	exports io.quorumlock.spring.module;
+	exports io.quorumlock.spring.module to lock.spring.boot.wiring;
 
 }

@@ -45,7 +45,6 @@ import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
 import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
 import io.quorumlock.spring.method.job.JobSupport;
-import io.quorumlock.spring.module.OpenedPackages;
 import io.quorumlock.spring.observation.LockObservationConvention;
 import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
@@ -88,11 +87,7 @@ import org.springframework.core.env.Environment;
 class AnnotatedMethodConfiguration {
 
 	static {
-		// On the module path, the class is only there if its module is required
-		ModuleLayer layer = AnnotatedMethodConfiguration.class.getModule().getLayer();
-		if (layer != null && layer.findModule(OpenedPackages.MODULE).isPresent()) {
-			OpenedPackages.passOn();
-		}
+		ModuleAccess.install();
 	}
 
 	@Bean

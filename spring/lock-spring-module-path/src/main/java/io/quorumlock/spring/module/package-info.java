@@ -1,6 +1,6 @@
 /**
  * The only code in the Java module {@code lock.spring.boot.autoconfigure}. Begin with
- * {@link OpenedPackages}. Internal: may change in any version.
+ * {@link GrantedAccess}. Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.module;

@@ -16,6 +16,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
+import io.quorumlock.spring.boot.ApplicationFields;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
@@ -130,7 +131,7 @@ final class ObjectTrees {
 		ReflectionUtils.doWithFields(first.getClass(), fields::add,
 				(field) -> !Modifier.isStatic(field.getModifiers()));
 		return !fields.isEmpty() && fields.stream()
-			.allMatch((field) -> field.trySetAccessible()
+			.allMatch((field) -> ApplicationFields.trySetAccessible(field)
 					&& compare(ReflectionUtils.getField(field, first), ReflectionUtils.getField(field, second)));
 	}
 

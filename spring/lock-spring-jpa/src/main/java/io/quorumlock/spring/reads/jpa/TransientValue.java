@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import io.quorumlock.spring.boot.ApplicationFields;
 import jakarta.persistence.Id;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ record TransientValue(Field field, @Nullable Object value, int size) {
 		ReflectionUtils.doWithFields(type.getMappedClass(), others::add,
 				(field) -> !Modifier.isStatic(field.getModifiers()) && !field.getName().startsWith("$")
 						&& !field.isAnnotationPresent(Id.class) && !mapped.contains(field.getName())
-						&& field.trySetAccessible());
+						&& ApplicationFields.trySetAccessible(field));
 		return List.copyOf(others);
 	}
 

@@ -32,6 +32,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
+import io.quorumlock.spring.boot.ApplicationFields;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
@@ -181,7 +182,7 @@ public final class KeyFormatter {
 		if (!isOfJava(part)) {
 			List<@Nullable Object> values = new ArrayList<>();
 			ReflectionUtils.doWithFields(part.getClass(), (field) -> values.add(field.get(part)),
-					(field) -> !Modifier.isStatic(field.getModifiers()) && field.trySetAccessible());
+					(field) -> !Modifier.isStatic(field.getModifiers()) && ApplicationFields.trySetAccessible(field));
 			return Collections.unmodifiableList(values);
 		}
 		if (part instanceof Map.Entry<?, ?> entry) {

@@ -5,7 +5,10 @@ import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
 import java.lang.module.ModuleReader;
 import java.lang.module.ModuleReference;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -16,31 +19,47 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Tests for {@link OpenedPackages}, in a layer of modules that the test defines. */
-class OpenedPackagesTests {
+/** Tests for {@link GrantedAccess}, in a layer of modules that the test defines. */
+class GrantedAccessTests {
 
 	@Test
 	void onlyWhatIsOpenedToThisModuleIsOpenedToItsParts() throws Exception {
 		ModuleLayer layer = layerOf(
-				ModuleDescriptor.newModule(OpenedPackages.MODULE)
+				ModuleDescriptor.newModule(GrantedAccess.MODULE)
 					.requires("lock.spring")
-					.exports(OpenedPackages.class.getPackageName())
+					.exports(GrantedAccess.class.getPackageName())
 					.build(),
 				ModuleDescriptor.newModule("lock.spring").build(), ModuleDescriptor.newModule("stranger").build(),
 				ModuleDescriptor.newModule("shop")
-					.opens("shop.keys", Set.of(OpenedPackages.MODULE))
+					.opens("shop.keys", Set.of(GrantedAccess.MODULE))
 					.opens("shop.secrets", Set.of("stranger"))
 					.build());
 		Module shop = layer.findModule("shop").orElseThrow();
 		Module part = layer.findModule("lock.spring").orElseThrow();
 		assertThat(shop.isOpen("shop.keys", part)).isFalse();
-		layer.findLoader(OpenedPackages.MODULE)
-			.loadClass(OpenedPackages.class.getName())
-			.getMethod("passOn")
+		layer.findLoader(GrantedAccess.MODULE)
+			.loadClass(GrantedAccess.class.getName())
+			.getMethod("passOnOpenedPackages")
 			.invoke(null);
 		assertThat(shop.isOpen("shop.keys", part)).isTrue();
 		assertThat(shop.isOpen("shop.secrets", part)).isFalse();
 		assertThat(shop.isOpen("shop.keys", layer.findModule("stranger").orElseThrow())).isFalse();
+	}
+
+	@Test
+	void publicFieldsOfAPackageThatIsExportedToThisModuleBecomeAccessible() throws Exception {
+		ModuleLayer layer = layerOf(
+				ModuleDescriptor.newModule(GrantedAccess.MODULE).exports(GrantedAccess.class.getPackageName()).build(),
+				ModuleDescriptor.newModule("shop").exports("com.example.keys", Set.of(GrantedAccess.MODULE)).build());
+		Class<?> key = layer.findLoader("shop").loadClass("com.example.keys.OrderKey");
+		Method trySetAccessible = layer.findLoader(GrantedAccess.MODULE)
+			.loadClass(GrantedAccess.class.getName())
+			.getMethod("trySetAccessible", Field.class);
+		Field shown = key.getField("shown");
+		assertThat(shown.trySetAccessible()).isFalse();
+		assertThat(trySetAccessible.invoke(null, shown)).isEqualTo(true);
+		assertThat(shown.trySetAccessible()).isTrue();
+		assertThat(trySetAccessible.invoke(null, key.getDeclaredField("hidden"))).isEqualTo(false);
 	}
 
 	private static ModuleLayer layerOf(ModuleDescriptor... descriptors) {
@@ -77,7 +96,11 @@ class OpenedPackagesTests {
 
 				@Override
 				public Optional<URI> find(String name) {
-					return Optional.of(Path.of("target/classes", name).toUri());
+					return Stream.of("classes", "test-classes")
+						.map((directory) -> Path.of("target", directory, name))
+						.filter(Files::exists)
+						.map(Path::toUri)
+						.findFirst();
 				}
 
 				@Override
