@@ -16,6 +16,7 @@
 
 	<properties>
 		<java-module.name>lock.core</java-module.name>
+		<tests.simulation-options>${tests.jvm-options}</tests.simulation-options>
 	</properties>
 
 	<dependencies>

@@ -150,7 +150,7 @@
 			<plugin>
 				<artifactId>maven-surefire-plugin</artifactId>
 				<configuration>
-					<forkCount>${tests.forks}</forkCount>
+					<forkCount>${tests.forks-of-small-modules}</forkCount>
 				</configuration>
 			</plugin>
 		</plugins>
