@@ -50,7 +50,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
  * dependency is missing. All addresses are those of closed ports. The class is outside of
  * the packages of the library, so that its beans count as those of an application.
  */
-@Tag("gate")
+@Tag("slow")
 class MissingDriverTests {
 
 	private static final String HOST = "127.0.0.1:" + FreePorts.next();

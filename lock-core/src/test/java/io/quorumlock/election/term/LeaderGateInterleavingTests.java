@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Work passes a {@link LeaderGate} while the term ends. */
-@Tag("gate")
+@Tag("slow")
 class LeaderGateInterleavingTests {
 
 	@Test

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
  * Callers of a {@link RelayWaiter} begin to wait while their results arrive. No timer
  * fires, so a break in the relay is a deadlock.
  */
-@Tag("gate")
+@Tag("slow")
 class RelayWaiterInterleavingTests {
 
 	@Test

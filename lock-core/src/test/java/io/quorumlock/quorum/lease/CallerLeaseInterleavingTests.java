@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The holder of a {@link CallerLease} races with the engine thread. */
-@Tag("gate")
+@Tag("slow")
 class CallerLeaseInterleavingTests {
 
 	private static final Duration MAX_HOLD = Duration.ofSeconds(77);

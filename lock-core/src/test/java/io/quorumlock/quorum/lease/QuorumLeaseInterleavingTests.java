@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Several threads end a {@link QuorumLease}, or hand it to the next caller. */
-@Tag("gate")
+@Tag("slow")
 class QuorumLeaseInterleavingTests {
 
 	@Test

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Callers enter and leave a {@link LockQueue} while its lock changes hands. */
-@Tag("gate")
+@Tag("slow")
 class LockQueueInterleavingTests {
 
 	private static final Duration RETAIN = Duration.ofMillis(77);

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Readers join and leave a {@link ReaderSlot} on their own threads, and race with the
  * engine.
  */
-@Tag("gate")
+@Tag("slow")
 class ReaderSlotInterleavingTests {
 
 	private static final LeaseRequest READ = SteppedEngine.ORDERS.withAccess(LockAccess.SHARED);

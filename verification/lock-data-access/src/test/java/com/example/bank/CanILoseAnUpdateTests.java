@@ -95,6 +95,7 @@ class CanILoseAnUpdateTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void onMariaDbWithItsDefaults() throws Exception {
 		String url = SharedDatabases.mariaDb();
 		start(url);

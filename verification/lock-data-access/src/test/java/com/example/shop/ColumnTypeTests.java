@@ -30,7 +30,7 @@ import org.springframework.test.util.ReflectionTestUtils;
  * a write of another holder that only looks like it. The tables come from a script, so
  * the mapping says nothing about their types.
  */
-@Tag("gate")
+@Tag("slow")
 class ColumnTypeTests {
 
 	private static final List<Long> KEY = List.of(1L);

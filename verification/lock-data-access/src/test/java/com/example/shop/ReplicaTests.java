@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * A replica can be older than the persistence context, so a lock never refreshes from
  * one. The replicas of these tests never receive a change.
  */
-@Tag("gate")
+@Tag("slow")
 class ReplicaTests {
 
 	private static final List<Long> KEY = List.of(1L);

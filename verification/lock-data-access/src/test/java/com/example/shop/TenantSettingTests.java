@@ -30,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Each transaction chooses its tenant with {@code set local}, so a refresh can run before
  * that choice. The generated programs have the usual cases, and these are the limits.
  */
-@Tag("gate")
+@Tag("slow")
 class TenantSettingTests {
 
 	private static final List<Long> KEY = List.of(1L);

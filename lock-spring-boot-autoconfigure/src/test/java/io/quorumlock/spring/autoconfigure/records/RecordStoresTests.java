@@ -196,6 +196,7 @@ class RecordStoresTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void addingADataSourceStopsTheRollout() {
 		ApplicationContextRunner withDatabase = application(new ApplicationContextRunner(), "new")
 			.withConfiguration(AutoConfigurations.of(DataSourceAutoConfiguration.class));

@@ -56,6 +56,7 @@ class JobSimulationTests {
 			1798444866202, a round that the store has lost is opened again and overtaken
 			1798508571295, one item ends two rounds and the later round is reported first
 			""")
+	@Tag("slow")
 	void historyThatOnceFailedBreaksNothing(long seed, String story) {
 		// Further faults would give these seeds other histories
 		Story known = Story.of(seed).without(Fault.REFRESH, Fault.FAILOVER, Fault.BLACKOUT);
@@ -68,6 +69,7 @@ class JobSimulationTests {
 			1798542910220, a role is to be spread while its job runs
 			1798564455094, the store loses the round of dead instances before a later round has ended
 			""")
+	@Tag("slow")
 	void historyWithAllFaultsThatOnceFailedBreaksNothing(long seed, String story) {
 		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();
 	}

@@ -39,7 +39,7 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The removal of old rows from a fence table, with a pool of one connection. */
-@Tag("gate")
+@Tag("slow")
 class FenceCleanupTests {
 
 	private static final int WEEK = 7 * 24 * 60;
@@ -125,7 +125,6 @@ class FenceCleanupTests {
 
 	@ParameterizedTest
 	@MethodSource("databases")
-	@Tag("slow")
 	void anotherInstanceContinuesWhereAStoppedOneHasLeftOff(String database) throws SQLException {
 		start(database);
 		fill("a", 1, 0);
@@ -305,7 +304,6 @@ class FenceCleanupTests {
 		assertThat(new JdbcTemplate(this.pool).queryForObject("show statement_timeout", String.class)).isEqualTo("0");
 	}
 
-	@Tag("slow")
 	@Installed({ "mariadbd", "mysqld" })
 	@ParameterizedTest
 	@ValueSource(strings = { "mariadb", "mysql" })

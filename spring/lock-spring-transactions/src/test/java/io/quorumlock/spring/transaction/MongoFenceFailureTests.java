@@ -45,7 +45,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  * fail each command in turn.
  */
 @Installed("mongod")
-@Tag("gate")
+@Tag("slow")
 class MongoFenceFailureTests {
 
 	/** Stands for an error that is thrown in the client. */

@@ -19,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Saves also work on a server that refuses to edit the values in one statement. */
 @Installed("mysqld")
-@Tag("gate")
+@Tag("slow")
 class MySqlSaveTests {
 
 	private static final SessionId ANN = new SessionId("ann");

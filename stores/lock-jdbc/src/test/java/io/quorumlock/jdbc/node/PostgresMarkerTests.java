@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What PostgreSQL notices of what administrators do to its tables. For the server itself,
  * see {@link PostgresRestartTests} and {@link FailoverTests}.
  */
-@Tag("gate")
+@Tag("slow")
 class PostgresMarkerTests extends MarkerContract {
 
 	private static PostgresDatabase database;

@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
  * An instance runs while PostgreSQL is at one of the steps of a restore. The deep area
  * {@code operations} restores real dumps.
  */
-@Tag("gate")
+@Tag("slow")
 class RestoreTests {
 
 	private static final SessionId ANN = new SessionId("ann");
@@ -181,7 +181,6 @@ class RestoreTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void idleConsoleIsNoRestore() throws SQLException {
 		try (Connection console = Databases.dataSource(this.database.url() + "&ApplicationName=psql").getConnection()) {
 			this.database.execute(DROP);

@@ -51,71 +51,85 @@ class GeneratedProgramTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void callbacksAndTriggersDoNotNoticeTheLock() {
 		check(Setting.CALLBACKS, Generator::quiet, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void entityWithCallbacksKeepsItsProtection() {
 		check(Setting.CALLBACKS, Generator::race, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void normalizedJsonIsNoChange() {
 		check(Setting.JSONB, Generator::quiet, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void entityWithJsonKeepsItsProtection() {
 		check(Setting.JSONB, Generator::race, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void listenerMaySetTheSearchPath() {
 		check(Setting.SEARCH_PATH_BY_LISTENER, Generator::ofTenants, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void methodMaySetTheSearchPath() {
 		check(Setting.SEARCH_PATH_IN_METHOD, Generator::ofTenants, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void listenerMayChooseTheTenantOfAPolicy() {
 		check(Setting.POLICY_BY_LISTENER, Generator::ofTenants, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void methodMayChooseTheTenantOfAPolicy() {
 		check(Setting.POLICY_IN_METHOD, Generator::ofTenants, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void methodThatSetsTheSearchPathKeepsItsProtection() {
 		check(Setting.SEARCH_PATH_IN_METHOD, Generator::raceOfTenant, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void methodThatChoosesTheTenantOfAPolicyKeepsItsProtection() {
 		check(Setting.POLICY_IN_METHOD, Generator::raceOfTenant, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void routedTenantsMayHaveASchemaEach() {
 		check(Setting.ROUTED_SCHEMAS, Generator::ofTenants, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void routedTenantsMayHaveADatabaseEach() {
 		check(Setting.ROUTED_DATABASES, Generator::ofTenants, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void replicaBehindARouterUndoesNoWrite() {
 		check(Setting.ROUTED_REPLICA, Generator::withReplica, PROGRAMS_OF_SETTING);
 	}
 
 	@Test
+	@Tag("slow")
 	void replicaThatSpringDoesNotKnowUndoesNoWrite() {
 		check(Setting.HIDDEN_REPLICA, Generator::withReplica, PROGRAMS_OF_SETTING);
 	}
