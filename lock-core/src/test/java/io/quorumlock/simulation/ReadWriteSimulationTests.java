@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * number of histories, and {@code -Dseed} the first one.
  */
 @OpenEnded
+@Tag("gate")
 class ReadWriteSimulationTests {
 
 	/** The default number of histories, in which each load occurs. */

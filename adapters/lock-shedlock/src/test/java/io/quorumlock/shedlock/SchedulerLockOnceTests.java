@@ -29,6 +29,7 @@ import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.Banner;
@@ -48,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for scheduled methods with ShedLock's annotation, of several instances on a real
  * Redis server.
  */
+@Tag("gate")
 class SchedulerLockOnceTests {
 
 	/** The scheduled times of the calls of all instances, which run in this process. */

@@ -59,6 +59,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * applications, and each has a lock of its own.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("gate")
 class ShedLockOnRedisTests {
 
 	private static final Duration LONG = TestTimeouts.LEASE_TIME;

@@ -15,6 +15,7 @@ import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.Roles;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Which of several equal instances lead which roles.
  */
+@Tag("gate")
 class SpreadTests {
 
 	private static final List<String> ROLES = IntStream.range(0, 8).mapToObj((role) -> "role-" + role).toList();

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testkit.FreePorts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -24,6 +25,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 /**
  * Tests for the refusal of properties, with what the {@link FailureAnalyzer} says.
  */
+@Tag("gate")
 class InvalidPropertyTests {
 
 	private static final String A = "redis://a:1";

@@ -53,6 +53,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 /**
  * Tests for whole applications on real Redis servers.
  */
+@Tag("gate")
 class RealQuorumTests {
 
 	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();

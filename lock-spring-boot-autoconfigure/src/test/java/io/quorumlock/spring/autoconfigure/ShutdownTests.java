@@ -12,6 +12,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.testkit.Await;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -36,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for what happens in which order when an application shuts down while a request
  * and a scheduled job of the leader are under way.
  */
+@Tag("gate")
 class ShutdownTests {
 
 	/**

@@ -16,6 +16,7 @@ import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.transaction.NonJdbcFence;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,6 +39,7 @@ import static org.mockito.Mockito.mock;
  * Tests for locked methods and methods of the leader around, and within, transactions of
  * a real database.
  */
+@Tag("gate")
 class TransactionTests {
 
 	private static final int TIMES = 40;

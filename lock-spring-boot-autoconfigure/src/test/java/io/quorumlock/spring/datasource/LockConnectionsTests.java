@@ -29,6 +29,7 @@ import org.apache.tomcat.jdbc.pool.JdbcInterceptor;
 import org.apache.tomcat.jdbc.pool.PooledConnection;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -45,6 +46,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** When a connection outside of the pool is used, and what becomes of a borrowed one. */
+@Tag("gate")
 class LockConnectionsTests {
 
 	private static final RegisteredLockManager SELF = RegisteredLockManager.ofApplication("shop", "shop-1",
@@ -194,6 +196,7 @@ class LockConnectionsTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void wrapperThatOnlyUnwrapsToItsPoolStillChoosesTheCatalog() throws SQLException {
 		try (HikariDataSource pool = hikari(SharedDatabases.mariaDb())) {
 			LockConnections connections = connections(setting(pool, "use mysql"));
@@ -298,6 +301,7 @@ class LockConnectionsTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	@Installed({ "mariadbd", "mysqld" })
+	@Tag("slow")
 	void mariaDbAndMySqlAreCheckedToo(boolean mariaDb) throws SQLException {
 		String url = mariaDb ? SharedDatabases.mariaDb() : SharedDatabases.mySql();
 		try (HikariDataSource pool = hikari(url)) {
@@ -320,6 +324,7 @@ class LockConnectionsTests {
 
 	@Test
 	@Installed("pgbouncer")
+	@Tag("slow")
 	void poolerIsNoReasonToBorrow() throws SQLException {
 		try (InstalledServer pooler = InstalledServer.pgBouncer(postgres);
 				HikariDataSource pool = hikari(pooler.url())) {

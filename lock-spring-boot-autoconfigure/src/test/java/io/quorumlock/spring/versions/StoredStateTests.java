@@ -48,11 +48,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * This version opens what the releases have stored, in tables that an administrator has
  * made for them. {@link StoredStateRecorder} has recorded it.
  */
+@Tag("gate")
 class StoredStateTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.2, REDIS", "0.2, POSTGRESQL", "0.2, H2", "0.3, REDIS", "0.3, POSTGRESQL", "0.3, H2" })
-	@Tag("gate")
 	void whatAReleaseStoredIsKnown(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);
@@ -72,6 +72,7 @@ class StoredStateTests {
 	@ParameterizedTest
 	@CsvSource({ "0.2, MARIADB", "0.3, MARIADB", "0.3, MYSQL" })
 	@Installed({ "mariadbd", "mysqld" })
+	@Tag("slow")
 	void whatAReleaseStoredOnAnInstalledServerIsKnown(String release, Product product) throws Exception {
 		whatAReleaseStoredIsKnown(release, product);
 	}
@@ -115,13 +116,13 @@ class StoredStateTests {
 	@CsvSource({ "0.4, MARIADB", "0.4, MYSQL", "0.4, MONGODB", "0.4, ETCD", "0.5, MARIADB", "0.5, MYSQL",
 			"0.5, MONGODB", "0.5, ETCD", "1.0-rc1, MARIADB", "1.0-rc1, MYSQL", "1.0-rc1, MONGODB", "1.0-rc1, ETCD" })
 	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
+	@Tag("slow")
 	void schedulesAndRoundsOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
 		schedulesRoundsAndTheRollCallAreKnownToo(release, product);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "0.5", "1.0-rc1" })
-	@Tag("gate")
 	void loggedCopyOfTheValuesIsEnough(String release) throws Exception {
 		try (Store store = Store.start(Product.POSTGRESQL, 1)) {
 			load(store, release);
@@ -139,6 +140,7 @@ class StoredStateTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "0.5", "1.0-rc1" })
 	@Installed("etcd")
+	@Tag("slow")
 	void locksEndWithTheLeaseOfEtcd(String release) throws Exception {
 		try (Store store = Store.start(Product.ETCD, 1)) {
 			load(store, release);
@@ -154,7 +156,6 @@ class StoredStateTests {
 	/** The release has ended in the middle of a sweep through the fence table. */
 	@ParameterizedTest
 	@CsvSource({ "1.0-rc1, POSTGRESQL", "1.0-rc1, H2" })
-	@Tag("gate")
 	void sweepGoesOnWhereTheReleaseHasStopped(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1); Connection connection = DriverManager.getConnection(store.url())) {
 			load(store, release);
@@ -175,6 +176,7 @@ class StoredStateTests {
 	@ParameterizedTest
 	@CsvSource({ "1.0-rc1, MARIADB", "1.0-rc1, MYSQL" })
 	@Installed({ "mariadbd", "mysqld" })
+	@Tag("slow")
 	void sweepOnAnInstalledServerGoesOnWhereTheReleaseHasStopped(String release, Product product) throws Exception {
 		sweepGoesOnWhereTheReleaseHasStopped(release, product);
 	}

@@ -8,6 +8,7 @@ import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.template.LockTemplate;
 import io.quorumlock.test.TestLocks;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -17,6 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** Tests that a test controls the locks of the template, with and without Spring. */
+@Tag("gate")
 class TemplateTests {
 
 	private static final LeaseRequest ORDER = LeaseRequest.of("orders", "42").withWaitTime(Duration.ofHours(1));

@@ -3,6 +3,7 @@ package io.quorumlock.sample.orders;
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.test.autoconfigure.AutoConfigureTestLocks;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -23,6 +24,7 @@ import static org.mockito.BDDMockito.willAnswer;
  */
 @SpringBootTest(properties = { "sample.report-cron=-", "sample.settlement-cron=-" })
 @AutoConfigureTestLocks
+@Tag("gate")
 class OrderControllerTests {
 
 	private static final String COFFEE = "{ \"article\": \"coffee\" }";

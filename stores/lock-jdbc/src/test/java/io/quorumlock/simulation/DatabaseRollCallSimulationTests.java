@@ -31,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * real ones do not, and the page on the guarantees names that condition.
  */
 @OpenEnded
+@Tag("gate")
 class DatabaseRollCallSimulationTests {
 
 	private static final long SAMPLE = 20;

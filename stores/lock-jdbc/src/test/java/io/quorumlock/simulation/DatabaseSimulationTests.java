@@ -37,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
  * {@code -Dseed} the first one.
  */
 @OpenEnded
+@Tag("gate")
 class DatabaseSimulationTests {
 
 	/** The default number of histories, in which each kind of trouble occurs. */

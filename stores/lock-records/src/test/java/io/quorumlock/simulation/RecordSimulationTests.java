@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the first one.
  */
 @OpenEnded
+@Tag("gate")
 class RecordSimulationTests {
 
 	/** The default number of histories, in which each kind of trouble occurs. */

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.TestInstance;
@@ -54,6 +55,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 // When each lock is released is what is tested
 @SuppressWarnings("LockNotBeforeTry")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("gate")
 class RegistryOnRedisTests {
 
 	private static final String ROLE = "reports";

@@ -13,6 +13,7 @@ import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.transaction.MissingFenceWarning;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.TestTimeouts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,6 +41,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests the warnings of transactions that are not fenced. */
+@Tag("gate")
 class UnfencedMethodFinderTests {
 
 	private final ApplicationContextRunner empty = new ApplicationContextRunner()

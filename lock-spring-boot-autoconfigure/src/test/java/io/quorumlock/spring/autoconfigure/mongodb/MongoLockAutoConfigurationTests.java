@@ -23,6 +23,7 @@ import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.FreePorts;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +46,7 @@ import org.springframework.data.mongodb.config.AbstractMongoClientConfiguration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests when MongoDB is chosen, and which. All addresses are those of closed ports. */
+@Tag("gate")
 class MongoLockAutoConfigurationTests {
 
 	private static final String NODES = "lockMongoNodes";

@@ -11,6 +11,7 @@ import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.spring.schedule.stored.JobStatus.State;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 /** Tests for what an operator sees of a job, and what pauses and extra runs do. */
+@Tag("gate")
 class OperatorTests extends AbstractScenarioTests {
 
 	@Test

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -13,6 +14,7 @@ import static io.quorumlock.spring.schedule.simulation.Deployment.at;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Tests that finished work and pauses outlast failures of the store. */
+@Tag("gate")
 class StoreFailureTests extends AbstractScenarioTests {
 
 	@ParameterizedTest

@@ -21,6 +21,7 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Fenced transactions with a schema, a database or a role for each tenant. */
+@Tag("gate")
 class TenantFenceTests {
 
 	private static final LockName LOCK = LockName.of("payments");
@@ -253,6 +255,7 @@ class TenantFenceTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void userThatMayOnlyReadTheSharedTableUsesItsOwn() {
 		use("mariadb");
 		this.database.addFenceTable(this.acme);

@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
 
 /** The cleanup and the listing, on tables that have more than one page. */
+@Tag("gate")
 class CleanupTests {
 
 	private static final SessionId SESSION = new SessionId("session-of-a-holder");
@@ -48,12 +49,14 @@ class CleanupTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void mariaDb() throws SQLException {
 		checkOn(SharedDatabases.mariaDb());
 	}
 
 	@Test
 	@Installed("mysqld")
+	@Tag("slow")
 	void mySql() throws SQLException {
 		checkOn(SharedDatabases.mySql());
 	}

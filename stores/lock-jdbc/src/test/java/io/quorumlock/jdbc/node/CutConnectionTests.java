@@ -17,6 +17,7 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
@@ -25,6 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Connections that the server cuts.
  */
+@Tag("gate")
 class CutConnectionTests {
 
 	private static final Set<String> THREADS = Set.of("lock-database", "lock-messages", "lock-watchdog");

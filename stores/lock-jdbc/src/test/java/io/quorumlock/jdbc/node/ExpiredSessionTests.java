@@ -6,6 +6,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.PostgresDatabase;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -14,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  * A session that expires before its instance expects it, as it does when the clock of the
  * server is stepped.
  */
+@Tag("gate")
 class ExpiredSessionTests {
 
 	/**

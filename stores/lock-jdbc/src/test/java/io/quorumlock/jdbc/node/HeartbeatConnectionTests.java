@@ -25,12 +25,14 @@ import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.Ticker;
 import org.h2.jdbcx.JdbcDataSource;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.postgresql.ds.PGSimpleDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What heartbeats cost, and how the two connections of a node get back to a database. */
+@Tag("gate")
 class HeartbeatConnectionTests {
 
 	private static final long GUARD = TestTimeouts.LEASE_TIME.toMillis();

@@ -22,12 +22,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** The limits that keep a locked fence table from holding up the application. */
+@Tag("gate")
 class LockedFenceTests {
 
 	private final Fence fence = new Fence("lock_");
 
 	@Test
-	@Tag("gate")
 	void startDoesNotWaitOnPostgres() throws SQLException {
 		try (PostgresDatabase database = PostgresDatabase.create()) {
 			assertThat(startWhileLocked(database.url(), "lock table lock_fence")).isEqualTo("public");
@@ -36,12 +36,14 @@ class LockedFenceTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void startDoesNotWaitOnMariaDb() throws SQLException {
 		assertThat(startWhileLocked(SharedDatabases.mariaDb(), "lock tables lock_fence write")).startsWith("test_");
 	}
 
 	@Test
 	@Installed("mysqld")
+	@Tag("slow")
 	void startDoesNotWaitOnMySql() throws SQLException {
 		assertThat(startWhileLocked(SharedDatabases.mySql(), "lock tables lock_fence write")).startsWith("test_");
 	}
@@ -64,6 +66,7 @@ class LockedFenceTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void waitEndsOnAServerThatAcceptsNoMoreConnections() throws SQLException {
 		String url = SharedDatabases.mariaDb();
 		Databases.execute(url, "create or replace user narrow@'127.0.0.1' with max_user_connections 1",

@@ -23,6 +23,7 @@ import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mariadb.jdbc.MariaDbDataSource;
 
@@ -32,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A colleague leaves a transaction open that has locked, inserted, changed or deleted the
  * row of one name.
  */
+@Tag("gate")
 class LockedRowTests {
 
 	private static final SessionId SESSION = new SessionId("session-of-a-holder");
@@ -45,6 +47,7 @@ class LockedRowTests {
 
 	@Test
 	@Installed("pgbouncer")
+	@Tag("slow")
 	void pgBouncer() throws SQLException {
 		try (PostgresDatabase database = PostgresDatabase.create();
 				InstalledServer pooler = InstalledServer.pgBouncer(database)) {
@@ -56,12 +59,14 @@ class LockedRowTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void mariaDb() throws SQLException {
 		onlyThatNameFails(new MariaDbDataSource(SharedDatabases.mariaDb()));
 	}
 
 	@Test
 	@Installed("mysqld")
+	@Tag("slow")
 	void mySql() throws SQLException {
 		onlyThatNameFails(MySqlContractTests.dataSource(SharedDatabases.mySql()));
 	}

@@ -13,11 +13,13 @@ import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.TestTimeouts;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Failures that no caller sees leave a trace in the log, and their messages do not. */
+@Tag("gate")
 class OwnErrorsTests {
 
 	private static final String SECRET = "jdbc:h2:mem:shop;password=p1anted";

@@ -13,6 +13,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.TestTimeouts;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -20,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * The search for a free permit takes a few statements, however many permits are held.
  */
+@Tag("gate")
 class PermitStatementsTests {
 
 	private static final LeaseRequest HUNDRED = LeaseRequest.of("partner").withPermits(100);

@@ -30,6 +30,7 @@ import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.assertj.core.api.SoftAssertions;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mariadb.jdbc.MariaDbDataSource;
 
@@ -39,6 +40,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The round trips for a full batch in each situation of a burst. Their number must not
  * depend on the number of names.
  */
+@Tag("gate")
 class RoundTripTests {
 
 	private static final SessionId ANN = new SessionId("ann");
@@ -71,12 +73,14 @@ class RoundTripTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void mariaDb() throws SQLException {
 		countOn(new MariaDbDataSource(SharedDatabases.mariaDb()));
 	}
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void mariaDbWithUnusualSettings() throws SQLException {
 		countOn(new MariaDbDataSource(
 				SharedDatabases.mariaDb() + "&sessionVariables=default_regex_flags='UNGREEDY,EXTENDED',"
@@ -85,6 +89,7 @@ class RoundTripTests {
 
 	@Test
 	@Installed("mysqld")
+	@Tag("slow")
 	void mySql() throws SQLException {
 		countOn(MySqlContractTests.dataSource(SharedDatabases.mySql() + "&useServerPrepStmts=true"));
 	}

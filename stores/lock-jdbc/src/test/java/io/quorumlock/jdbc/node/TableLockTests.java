@@ -36,6 +36,7 @@ import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** An operator locks a whole table while an instance holds a lock. */
+@Tag("gate")
 class TableLockTests {
 
 	private static final SessionId ANN = new SessionId("ann");
@@ -91,6 +93,7 @@ class TableLockTests {
 
 	@Test
 	@Installed("pgbouncer")
+	@Tag("slow")
 	void lockedInstancesCostNoLockBehindAPooler() throws SQLException {
 		start(PgBouncerTests.withTables(postgres(), open(InstalledServer.pgBouncer(this.postgres))));
 		this.statements.loseCancelRequests();
@@ -101,6 +104,7 @@ class TableLockTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "lock tables lock_instance write", "lock tables lock_instance read" })
 	@Installed("mariadbd")
+	@Tag("slow")
 	void lockedInstancesCostNoLockOnMariaDb(String obstacle) throws SQLException {
 		String url = SharedDatabases.mariaDb();
 		Databases.execute(url, "select 1");
@@ -112,6 +116,7 @@ class TableLockTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "lock tables lock_instance write", "lock tables lock_instance read" })
 	@Installed("mysqld")
+	@Tag("slow")
 	void lockedInstancesCostNoLockOnMySql(String obstacle) throws SQLException {
 		start(Databases.dataSource(SharedDatabases.mySql()));
 		lockedInstancesCostNoLock(obstacle);
@@ -234,12 +239,14 @@ class TableLockTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void dumpIsNamedOnMariaDb() throws SQLException {
 		dumpIsNamed(SharedDatabases.mariaDb(), Dialect.MARIADB);
 	}
 
 	@Test
 	@Installed("mysqld")
+	@Tag("slow")
 	void dumpIsNamedOnMySql() throws SQLException {
 		dumpIsNamed(SharedDatabases.mySql(), Dialect.MYSQL);
 	}
@@ -261,6 +268,7 @@ class TableLockTests {
 
 	@Test
 	@Installed("mariadbd")
+	@Tag("slow")
 	void borrowedConnectionGetsItsOwnLimitsBack() throws SQLException {
 		try (Connection borrowed = Databases.dataSource(SharedDatabases.mariaDb()).getConnection();
 				Statement statement = borrowed.createStatement()) {

@@ -20,6 +20,7 @@ import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
 import org.h2.jdbcx.JdbcDataSource;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Databases that were not set up with their defaults.
  */
+@Tag("gate")
 class UnusualDatabaseTests {
 
 	@Test

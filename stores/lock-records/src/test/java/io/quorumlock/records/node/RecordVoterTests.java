@@ -15,6 +15,7 @@ import io.quorumlock.records.node.RecordStore.Stored;
 import io.quorumlock.records.node.RecordStore.Write;
 import io.quorumlock.records.testing.MemoryRecords;
 import io.quorumlock.records.testing.VirtualInstance;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.fail;
 
 /** What a call costs, and what happens at the limits of a record. */
+@Tag("gate")
 class RecordVoterTests {
 
 	private static final SessionId A = new SessionId("a");
