@@ -107,16 +107,23 @@ class AnnotatedMethodConfiguration {
 	// Lock4j has a bean named "lockTemplate"
 	@Bean
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
-	static LockTemplate quorumLockTemplate(ObjectProvider<LockManager> locks,
-			ObjectProvider<AmbientTransaction> transaction, ObjectProvider<CallObservations> observations,
-			LockSettings lockSettings, ObjectProvider<WouldHaveBlockedReporter> reports,
-			ObjectProvider<JobCoordinator> coordinator, Environment environment,
+	static LockTemplate quorumLockTemplate(LockSettings lockSettings, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
-		JobSupport jobs = JobConfiguration.support(beanFactory, coordinator::getObject);
-		return new DefaultLockTemplate(lockSources(locks, reports, jobs, environment), lockSettings::timesOfLock,
+		return template(lockSettings, environment, beanFactory);
+	}
+
+	/** Creates a template, which looks up the other beans when it is first used. */
+	static DefaultLockTemplate template(LockSettings settings, Environment environment,
+			ConfigurableListableBeanFactory beans) {
+		JobSupport jobs = JobConfiguration.support(beans, beans.getBeanProvider(JobCoordinator.class)::getObject);
+		return new DefaultLockTemplate(
+				lockSources(beans.getBeanProvider(LockManager.class),
+						beans.getBeanProvider(WouldHaveBlockedReporter.class), jobs, environment),
+				settings::timesOfLock,
 				// In observe mode, the refusal of the lock manager is reported instead
-				isObserving(environment) ? LockPolicy.NONE : lockSettings.policy(),
-				() -> transaction.getIfAvailable(() -> AmbientTransaction.NONE), observations::getObject);
+				isObserving(environment) ? LockPolicy.NONE : settings.policy(),
+				() -> beans.getBeanProvider(AmbientTransaction.class).getIfAvailable(() -> AmbientTransaction.NONE),
+				beans.getBeanProvider(CallObservations.class)::getObject);
 	}
 
 	private static LockLeaseSourceResolver lockSources(ObjectProvider<LockManager> locks,
@@ -219,8 +226,8 @@ class AnnotatedMethodConfiguration {
 					}
 
 					@Override
-					public boolean isUsedByTemplate() {
-						return LockUsage.mayUseTemplate(beanFactory);
+					public boolean isUsedInCode() {
+						return LockUsage.mayNameLocksInCode(beanFactory);
 					}
 
 					@Override

@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -11,6 +12,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.lock.advice.LockTimes;
+import io.quorumlock.spring.method.job.JobRunLocks;
 import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.schedule.item.CoordinatedJobs;
 import io.quorumlock.spring.schedule.item.ItemJobDetector;
@@ -21,6 +23,8 @@ import io.quorumlock.spring.schedule.polling.JobFactory;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.run.CoordinatedJobSupport;
+import io.quorumlock.spring.schedule.run.DynamicJob;
+import io.quorumlock.spring.schedule.run.DynamicJobScheduler;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
@@ -60,6 +64,8 @@ class JobConfiguration {
 
 	private final ItemJobDetector items;
 
+	private final DynamicJobScheduler dynamicJobs;
+
 	/**
 	 * Creates the plain objects that the beans share. A parameter that is named like its
 	 * bean saves Spring a search by type.
@@ -81,6 +87,9 @@ class JobConfiguration {
 		this.coordinator = new JobCoordinator(registry, reader, decorator, beans, this.store, this.time, application);
 		this.items = new ItemJobDetector(registry, reader, decorator, beans, this.store, (job) -> new ItemQueue(job,
 				this.store, this.time, application, () -> beans.getBean(LockManager.class), this.requests));
+		this.dynamicJobs = dynamicJobs(context, this.coordinator, SingletonSupplier
+			.of(() -> AnnotatedMethodConfiguration.template(settings.getObject(), context.getEnvironment(), beans)));
+		decorator.onScheduler(this.dynamicJobs::start);
 	}
 
 	@Bean
@@ -93,6 +102,7 @@ class JobConfiguration {
 	JobCoordinator lockScheduledRuns() {
 		ItemShutdown shutdown = new ItemShutdown(this.items, this.context);
 		this.context.addApplicationListener(shutdown);
+		this.context.addApplicationListener(this.dynamicJobs);
 		this.coordinator.onStartup(this.items::findJobs);
 		this.coordinator.delayStopUntil(shutdown::handedOver);
 		return this.coordinator;
@@ -104,8 +114,21 @@ class JobConfiguration {
 	 */
 	@Bean(JobCoordinator.JOBS_BEAN_NAME)
 	CoordinatedJobs lockJobs(JobCoordinator lockScheduledRuns, ObjectProvider<LeaseNodes> nodes) {
-		return new CoordinatedJobs(lockScheduledRuns.registry(), this.items, this.requests, this.store, this.time,
-				this.context, () -> nodes.stream().flatMap((each) -> each.pauseWarnings().stream()).toList());
+		return new CoordinatedJobs(lockScheduledRuns.registry(), this.dynamicJobs, this.items, this.requests,
+				this.store, this.time, this.context,
+				() -> nodes.stream().flatMap((each) -> each.pauseWarnings().stream()).toList());
+	}
+
+	/**
+	 * The application may have replaced the bean of the template, so jobs have their own.
+	 */
+	private static DynamicJobScheduler dynamicJobs(ConfigurableApplicationContext context, JobCoordinator coordinator,
+			Supplier<JobRunLocks> locks) {
+		DynamicJob.Factory factory = !AnnotatedMethodConfiguration.isObserving(context.getEnvironment())
+				? coordinator.dynamicJobs(locks) : (name, trigger, work) -> DynamicJob.uncoordinated(name,
+						() -> locks.get().runJob(name.lock(), (unscheduled, scheduled) -> unscheduled, work));
+		Consumer<LockName> check = (lock) -> locks.get().check(lock);
+		return new DynamicJobScheduler(context, factory, check.andThen(SchedulingCheck.ofDynamicJobs(context)));
 	}
 
 	private static JobStore storeOf(@Nullable QuorumLockManager manager, BeanFactory beans) {

@@ -11,6 +11,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
@@ -32,8 +33,8 @@ public final class LocksDisabledAutoConfiguration {
 	}
 
 	@Bean
-	UnlockedJobs lockJobs() {
-		return new UnlockedJobs();
+	UnlockedJobs lockJobs(ConfigurableApplicationContext context) {
+		return new UnlockedJobs(context, SchedulingCheck.ofDynamicJobs(context));
 	}
 
 	@Bean

@@ -1,7 +1,10 @@
 package io.quorumlock.spring.autoconfigure;
 
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
+import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.boot.BeanNames;
@@ -12,12 +15,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.ScheduledAnnotationBeanPostProcessor;
 
 /**
- * Warns at startup of scheduled methods with a lock or a role that never run, because
- * scheduling is not enabled in their application context.
+ * Warns of dynamic jobs, and of scheduled methods with a lock or a role, that never run
+ * because scheduling is not enabled in their application context.
  */
 final class SchedulingCheck {
 
@@ -30,9 +34,7 @@ final class SchedulingCheck {
 	}
 
 	static void check(List<LeasedMethod> leased, ConfigurableListableBeanFactory beans, Environment environment) {
-		// Tests often leave scheduling out, and call the methods themselves
-		if (LockUsage.isReplacedByTest(beans) || environment.containsProperty(IN_TEST)
-				|| BeanNames.hasLocal(beans, ScheduledAnnotationBeanPostProcessor.class)) {
+		if (!lacksScheduling(beans, environment)) {
 			return;
 		}
 		List<LeasedMethod> methods = leased.stream().filter((method) -> hasSchedule(method, beans)).toList();
@@ -41,6 +43,25 @@ final class SchedulingCheck {
 					+ "Add @EnableScheduling to a configuration class in the context of these beans. If this instance "
 					+ "is meant to run no jobs, ignore this warning", LeasedMethod.describe(methods));
 		}
+	}
+
+	/** Returns the check for the first job that is passed to {@code Jobs.schedule}. */
+	static Consumer<LockName> ofDynamicJobs(ConfigurableApplicationContext context) {
+		AtomicBoolean checked = new AtomicBoolean();
+		return (job) -> {
+			if (!checked.getAndSet(true) && lacksScheduling(context.getBeanFactory(), context.getEnvironment())) {
+				logger
+					.warn("Scheduling is not enabled, so the jobs of Jobs.schedule(), such as '{}', never run on this "
+							+ "instance. Add @EnableScheduling to a configuration class in the context of the Jobs bean. "
+							+ "If this instance is meant to run no jobs, ignore this warning", job.name());
+			}
+		};
+	}
+
+	private static boolean lacksScheduling(ConfigurableListableBeanFactory beans, Environment environment) {
+		// Tests often leave scheduling out, and run the jobs themselves
+		return !LockUsage.isReplacedByTest(beans) && !environment.containsProperty(IN_TEST)
+				&& !BeanNames.hasLocal(beans, ScheduledAnnotationBeanPostProcessor.class);
 	}
 
 	private static boolean hasSchedule(LeasedMethod method, ConfigurableListableBeanFactory beans) {

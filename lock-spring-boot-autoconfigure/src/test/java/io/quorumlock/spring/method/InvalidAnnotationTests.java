@@ -245,7 +245,7 @@ class InvalidAnnotationTests {
 			}
 
 			@Override
-			public boolean isUsedByTemplate() {
+			public boolean isUsedInCode() {
 				return false;
 			}
 

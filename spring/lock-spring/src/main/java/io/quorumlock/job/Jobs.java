@@ -8,10 +8,13 @@ import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.scheduling.Trigger;
+
 /**
- * Spreads the items of a scheduled method over all instances of the application, and
- * pauses, resumes and runs jobs. A job is a {@code @Scheduled} method that runs once for
- * all instances. Inject this bean to use it.
+ * Schedules jobs, spreads the items of a scheduled method over all instances of the
+ * application, and pauses, resumes and runs jobs. A job is a {@code @Scheduled} method,
+ * or a task that you {@linkplain #schedule(String, Object, Trigger, Runnable) schedule}
+ * here, that runs once for all instances. Inject this bean to use it.
  * <p>
  * The methods that take the name of a job accept any of the following:
  * <ul>
@@ -20,12 +23,69 @@ import org.jspecify.annotations.Nullable;
  * that name</li>
  * <li>its class and method, such as {@code com.example.Catalog.refresh}</li>
  * <li>a unique suffix of its class and method, such as {@code Catalog.refresh}</li>
+ * <li>the {@linkplain ScheduledJob#name() name} of a job that this instance has
+ * scheduled, such as {@code billing@42}</li>
  * </ul>
  * <p>
  * All methods may be called from any thread. Each command to pause, resume or run a job
  * is published as an audit event.
  */
 public interface Jobs {
+
+	/**
+	 * Schedules a job that has no key, such as a job whose cron expression comes from a
+	 * table.
+	 * @param name the name of the job and of its lock
+	 * @param trigger a {@code CronTrigger} or a {@code PeriodicTrigger}
+	 * @param task the work of one run
+	 * @return the job, which you can cancel
+	 * @see #schedule(String, Object, Trigger, Runnable)
+	 */
+	default ScheduledJob schedule(String name, Trigger trigger, Runnable task) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement schedule()");
+	}
+
+	/**
+	 * Schedules a job on this instance. If several instances schedule the same name and
+	 * key, one of them runs the task at each scheduled time. The task is not stored, so
+	 * each instance has to call this method, also after each start.
+	 * <p>
+	 * The task runs on the scheduler of {@code @EnableScheduling}, under the lock with
+	 * this name and key. It has the protection of a {@code @DistributedLock} method, and
+	 * the properties under {@code lock.locks.<name>} apply. Inside the task, you can use
+	 * {@code Lease.current()} and {@link ScheduledRun#current()}. Missed runs are caught
+	 * up with a single run. You can call this method while the application starts, and
+	 * the schedule then begins together with those of the {@code @Scheduled} methods.
+	 * <p>
+	 * <strong>Scheduling again.</strong> If this instance already has a job with this
+	 * name and key, the trigger and the task replace the former ones. The job keeps its
+	 * runs and its pause. An equal trigger leaves the schedule as it is, including its
+	 * initial delay, so you can pass all your jobs to this method again at an interval.
+	 * <p>
+	 * <strong>The state.</strong> This method does not wait for the store. The store
+	 * forgets the runs and the pause of the job between 80 and 90 days after the last
+	 * instance has stopped scheduling it. If you schedule the job again before that, with
+	 * the same trigger, the times in between count as missed.
+	 * <p>
+	 * With {@code lock.enabled=false} and in observe mode, the task runs on every
+	 * instance, and the job cannot be paused or run by hand.
+	 * @param name the name of the job and of its lock. It is a tag of meters, so do not
+	 * put data into it
+	 * @param key what sets this job apart from the others of its name, such as the id of
+	 * a tenant: a string, a number, or another value that can be the key of a lock
+	 * @param trigger a {@code CronTrigger}, or a {@code PeriodicTrigger} for a fixed rate
+	 * or a fixed delay. Other triggers are refused, because their missed times cannot be
+	 * computed
+	 * @param task the work of one run. It must have finished when it returns
+	 * @return the job, which you can cancel
+	 * @throws IllegalArgumentException if the name, the key or the trigger cannot be
+	 * used, or if a {@code @Scheduled} method has that {@link JobName}
+	 * @throws IllegalStateException if this instance already has 20,000 scheduled jobs
+	 * @throws io.quorumlock.LockPolicyException if {@code lock.policy} refuses the lock
+	 */
+	default ScheduledJob schedule(String name, Object key, Trigger trigger, Runnable task) {
+		throw new UnsupportedOperationException(getClass().getName() + " does not implement schedule()");
+	}
 
 	/**
 	 * Runs an action for each item on one of the instances, with up to four items at a

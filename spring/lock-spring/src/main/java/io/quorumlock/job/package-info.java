@@ -1,7 +1,7 @@
 /**
- * The API for scheduled jobs. Begin with {@link Jobs}, which spreads items over the
- * instances, and pauses, resumes and runs jobs. {@link ScheduledRun} tells a method for
- * which scheduled time it runs.
+ * The API for scheduled jobs. Begin with {@link Jobs}, which schedules jobs at run time,
+ * spreads items over the instances, and pauses, resumes and runs jobs.
+ * {@link ScheduledRun} tells a method for which scheduled time it runs.
  *
  * <h2>What a job keeps from Spring's scheduler</h2>
  * <p>
@@ -68,12 +68,14 @@
  *
  * <h2>Tasks that are registered in code</h2>
  * <p>
- * You can schedule a {@code @DistributedLock} method from a {@code SchedulingConfigurer},
- * for example with {@code addCronTask}. Each time the trigger fires, one instance runs
- * the locked method. The library does not catch up on missed runs, because the task may
- * do other work besides calling the method. The job appears in the endpoint after its
- * first call. If one task calls several locked methods, the instance that runs the first
- * method runs all of them.
+ * Prefer {@code Jobs.schedule}, to which none of the following limits apply. However, you
+ * can also schedule a {@code @DistributedLock} method from a
+ * {@code SchedulingConfigurer}, for example with {@code addCronTask}. Each time the
+ * trigger fires, one instance runs the locked method. The library does not catch up on
+ * missed runs, because the task may do other work besides calling the method. If a call
+ * is skipped and no instance runs the method for that time, the library logs a warning.
+ * The job appears in the endpoint after its first call. If one task calls several locked
+ * methods, the instance that runs the first method runs all of them.
  * <p>
  * This works under the following conditions:
  * <ul>
@@ -84,7 +86,8 @@
  * <li>Only one task calls the method. If several tasks call it, for example one task for
  * each tenant, the method runs on every instance, and the library logs a warning. Several
  * tasks do work if each has its own {@code add…} call in your source, and they fire at
- * different times.</li>
+ * different times. A task then waits on the scheduler's thread until the run of another
+ * task has ended.</li>
  * <li>You register the task with one of the registrar's {@code add…} methods. The library
  * does not see a task that you pass to {@code scheduleCronTask} within the configurer, or
  * directly to a {@code TaskScheduler}. Such a task is an ordinary caller, and runs on
@@ -136,7 +139,9 @@
  * In addition, each instance polls the state of its jobs every 15 seconds, with one batch
  * for all of them. The polls let it take over from an instance that has died. It polls a
  * job every 3 seconds while another instance seems to be running it or if the job has
- * items, and every second while the job is paused.
+ * items, and every second while the job is paused. The jobs of {@code Jobs.schedule} are
+ * polled 25 at a time. For each further 250 of them, the intervals for an idle or a
+ * paused job grow by their original length.
  * <p>
  * The history of a job takes at most 8 KB under the job's id, and the same amount again
  * under its class and method.

@@ -8,16 +8,19 @@ import java.util.concurrent.ConcurrentHashMap;
 import io.quorumlock.Lease;
 import io.quorumlock.job.JobName;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.job.ScheduledJob;
 import io.quorumlock.testkit.TestTimeouts;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronTrigger;
 
 /**
- * Runs the work as an item of a job, on a thread of the library. Each branch has a job of
- * its own, so that the test decides where an item runs. The jobs share their locks.
+ * Runs the work as an item of a job or as the task of a job, on another thread. Each
+ * branch has a job of its own, so that the test decides where an item runs. The jobs
+ * share their locks.
  */
 @EnableScheduling
 class ScheduledWay {
@@ -47,6 +50,23 @@ class ScheduledWay {
 		}
 		finally {
 			this.items.remove(key);
+		}
+		outcome.join();
+	}
+
+	@LockWay("`Jobs.schedule`")
+	public void runTask(String key, Runnable work) {
+		CompletableFuture<Void> begin = new CompletableFuture<>();
+		CompletableFuture<Void> outcome = begin.thenRun(work);
+		ScheduledJob task = this.jobs.schedule("task", key, new CronTrigger("0 0 0 30 2 *"), () -> {
+			begin.complete(null);
+			giveUpIfExpired(key, Lease.current());
+		});
+		try {
+			this.jobs.runAndWait(task.name(), TestTimeouts.LIMIT);
+		}
+		finally {
+			task.cancel();
 		}
 		outcome.join();
 	}

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
 import io.quorumlock.spring.lock.advice.LockMode;
 import io.quorumlock.spring.method.AnnotatedBeans;
@@ -97,10 +98,14 @@ public enum LockUsage {
 			.anyMatch((name) -> beans.getSingleton(name) instanceof DefaultLockTemplate && isInjected(beans, name));
 	}
 
-	/** Returns whether a bean of the application has a template, or will ask for one. */
-	public static boolean mayUseTemplate(ConfigurableListableBeanFactory beans) {
-		return isInjected(beans, LockTemplate.class) || anyBean(beans,
-				(name, type) -> isOfApplication(beans, name) && asksFor(type, LockTemplate.class::equals));
+	/**
+	 * Returns whether a bean of the application has the template or {@link Jobs}, or will
+	 * ask for one of them.
+	 */
+	public static boolean mayNameLocksInCode(ConfigurableListableBeanFactory beans) {
+		return isInjected(beans, LockTemplate.class) || isInjected(beans, Jobs.class)
+				|| anyBean(beans, (name, type) -> isOfApplication(beans, name)
+						&& asksFor(type, (asked) -> asked == LockTemplate.class || asked == Jobs.class));
 	}
 
 	/**

@@ -5,11 +5,14 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.actuate.LockJobsEndpoint;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Requests;
@@ -31,6 +34,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.event.EventListener;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.support.CronTrigger;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -75,6 +79,24 @@ class LockJobsEndpointTests {
 			assertThat(Requests.post(context, PATH + "/" + NAME, "{}").statusCode()).isEqualTo(204);
 			Await.until("the method has run again", () -> runs.get(), (seen) -> seen == 2);
 			assertThat(Requests.post(context, PATH + "/other", "{}").statusCode()).isEqualTo(400);
+		});
+	}
+
+	@Test
+	void jobWithAKeyIsAddressedByItsNameOrItsId() {
+		this.runner.withPropertyValues("management.endpoint.lockjobs.access=UNRESTRICTED").run((context) -> {
+			Set<String> runs = ConcurrentHashMap.newKeySet();
+			List<String> keys = List.of("42", "a/b;c %", "ann@example.com");
+			keys.forEach((key) -> context.getBean(Jobs.class)
+				.schedule("billing", key, new CronTrigger("0 0 1 29 2 *"), () -> runs.add(key)));
+			assertThat(get(context, PATH + "/billing@42").at("/schedule").asString()).isEqualTo("cron 0 0 1 29 2 *");
+			for (int i = 0; i < keys.size(); i++) {
+				JsonNode job = get(context, PATH).at("/jobs/" + i);
+				assertThat(job.at("/name").asString()).isEqualTo("billing@" + keys.get(i));
+				assertThat(Requests.post(context, PATH + "/" + job.at("/id").asString(), "{}").statusCode())
+					.isEqualTo(204);
+			}
+			Await.until("the jobs have run", () -> runs, (seen) -> seen.equals(Set.copyOf(keys)));
 		});
 	}
 

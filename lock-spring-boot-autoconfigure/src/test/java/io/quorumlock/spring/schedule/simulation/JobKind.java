@@ -4,17 +4,20 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.JobName;
 
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.scheduling.annotation.Scheduled;
 
 /**
- * The jobs of the random histories. Each has a subclass, which stands for the same job
- * after its class has been renamed.
+ * The jobs of the random histories. Each annotated job has a subclass, which stands for
+ * the same job after its class has been renamed.
  */
 enum JobKind {
 
@@ -32,7 +35,13 @@ enum JobKind {
 
 	SYNC(Timing.CRON, Sync.class, RenamedSync.class),
 
-	POLL(Timing.DELAY, Poll.class, RenamedPoll.class);
+	POLL(Timing.DELAY, Poll.class, RenamedPoll.class),
+
+	BILLS(Timing.CRON, Bills.class, Bills.class),
+
+	QUOTES(Timing.RATE, Quotes.class, Quotes.class),
+
+	FEEDS(Timing.DELAY, Feeds.class, Feeds.class);
 
 	static final List<String> IDS = List.of("a", "b", "c", "d", "e");
 
@@ -61,6 +70,15 @@ enum JobKind {
 
 	Class<?> type(boolean isRenamed) {
 		return isRenamed ? this.renamed : this.type;
+	}
+
+	/** Returns the kinds that {@code Jobs.schedule} creates, or all other kinds. */
+	static JobKind[] where(boolean isDynamic) {
+		return Stream.of(values()).filter((kind) -> kind.isDynamic() == isDynamic).toArray(JobKind[]::new);
+	}
+
+	boolean isDynamic() {
+		return Dynamic.class.isAssignableFrom(this.type);
 	}
 
 	boolean catchesUp() {
@@ -184,6 +202,38 @@ enum JobKind {
 			this.work.perform("poll");
 			this.jobs.forEach("poll", IDS, 1, (id) -> this.work.perform("poll/" + id));
 		}
+
+	}
+
+	/** Schedules its job whenever it is created, so a refresh replaces the schedule. */
+	abstract static class Dynamic extends JobBean implements InitializingBean {
+
+		@Value("${cron}")
+		private String cron;
+
+		@Value("${period}")
+		private String period;
+
+		@Override
+		public void afterPropertiesSet() {
+			JobKind kind = valueOf(getClass().getSimpleName().toUpperCase(Locale.ROOT));
+			this.jobs.schedule(kind.job(),
+					(kind.timing == Timing.CRON) ? DynamicJobTests.cron(this.cron) : DynamicJobTests
+						.periodic(Duration.parse(this.period), kind.timing == Timing.RATE, INITIAL_DELAY),
+					() -> this.work.perform(kind.job()));
+		}
+
+	}
+
+	static class Bills extends Dynamic {
+
+	}
+
+	static class Quotes extends Dynamic {
+
+	}
+
+	static class Feeds extends Dynamic {
 
 	}
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 
 import io.quorumlock.testkit.Cases;
@@ -34,12 +35,21 @@ class JobSimulationTests {
 
 	@Test
 	void historiesBreakNothing() {
-		List<Failure> failures = LongStream.range(Cases.seed(), Cases.seed() + HISTORIES)
-			.mapToObj((seed) -> run(Story.of(seed)))
+		requireNoFailure(Story::of, HISTORIES);
+	}
+
+	@Test
+	void historiesOfDynamicJobsBreakNothing() {
+		requireNoFailure(Story::ofDynamicJobs, (HISTORIES + 1) / 2);
+	}
+
+	private static void requireNoFailure(LongFunction<Story> stories, int histories) {
+		List<Failure> failures = LongStream.range(Cases.seed(), Cases.seed() + histories)
+			.mapToObj((seed) -> run(stories.apply(seed)))
 			.flatMap(Optional::stream)
 			.toList();
 		if (!failures.isEmpty()) {
-			throw new AssertionError(describe(failures), failures.get(0).error());
+			throw new AssertionError(describe(failures, histories), failures.get(0).error());
 		}
 	}
 
@@ -117,8 +127,8 @@ class JobSimulationTests {
 		}
 	}
 
-	private static String describe(List<Failure> failures) {
-		StringBuilder text = new StringBuilder(failures.size() + " of " + HISTORIES + " histories broke a rule:\n");
+	private static String describe(List<Failure> failures, int histories) {
+		StringBuilder text = new StringBuilder(failures.size() + " of " + histories + " histories broke a rule:\n");
 		failures.forEach((failure) -> text.append(failure.error().getMessage())
 			.append("\n    again: -Djob-histories=1 -Dseed=")
 			.append(failure.seed())

@@ -125,15 +125,21 @@ final class Nemesis {
 			}
 			case PAUSE -> toggle(any(this.jobs), instance);
 			case RUN -> command(Chronicle.Command.Type.RUN, any(this.jobs), instance);
-			case RESCHEDULE -> rollOutUnlessBusy(this.version.withOtherSchedule(this.random));
+			case RESCHEDULE -> rollOutUnlessBusy(otherSchedule());
 			case RENAME -> rollOutUnlessBusy(this.version.withOtherClasses());
-			case REFRESH -> refreshUnlessBusy(this.version.withOtherSchedule(this.random));
+			case REFRESH -> refreshUnlessBusy(otherSchedule());
 			case FAILOVER -> loseLocks(time);
 			case BLACKOUT -> {
 				cause(Fault.ALL_DOWN, instance);
 				loseLocks(time);
 			}
 		}
+	}
+
+	/** A trigger cannot be disabled. */
+	private Version otherSchedule() {
+		Version next = this.version.withOtherSchedule(this.random);
+		return this.jobs.stream().anyMatch(JobKind::isDynamic) ? next.enabled() : next;
 	}
 
 	private void loseLocks(Duration time) {

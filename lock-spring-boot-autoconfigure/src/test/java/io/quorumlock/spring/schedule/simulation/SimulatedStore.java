@@ -27,6 +27,8 @@ final class SimulatedStore {
 
 	private final List<SimulatedNode> nodes = new ArrayList<>();
 
+	private final List<SimulatedClock> clocks = new ArrayList<>();
+
 	private final List<Link> links = new ArrayList<>();
 
 	private final List<Outage> outages = new ArrayList<>();
@@ -43,7 +45,8 @@ final class SimulatedStore {
 	SimulatedStore(World world, int nodes) {
 		this.world = world;
 		for (int i = 0; i < nodes; i++) {
-			SimulatedNode node = new SimulatedNode(new SimulatedClock(world, 1, 0));
+			this.clocks.add(new SimulatedClock(world, 1, 0));
+			SimulatedNode node = new SimulatedNode(this.clocks.get(i));
 			node.letVote();
 			this.nodes.add(node);
 		}
@@ -78,6 +81,11 @@ final class SimulatedStore {
 	 */
 	void refuseSaves(Duration time) {
 		this.refusesSavesUntil = this.world.now() + time.toNanos();
+	}
+
+	/** Sets the clocks forward, which is much quicker than letting months pass. */
+	void stepClocks(Duration time) {
+		this.clocks.forEach((clock) -> clock.step(time.toNanos() / 1000));
 	}
 
 	/** Ends all connections, and refuses new ones for a while. */

@@ -11,10 +11,21 @@ import java.util.stream.Stream;
  */
 record Story(long seed, List<JobKind> jobs, List<Fault> faults, int nodes) {
 
-	/** Chooses everything by the seed. Eight seeds in a row have every kind of job. */
+	/**
+	 * Chooses everything by the seed. Eight seeds in a row have every kind of annotated
+	 * job.
+	 */
 	static Story of(long seed) {
+		return of(seed, JobKind.where(false));
+	}
+
+	/** Does the same with the jobs of {@code Jobs.schedule}. */
+	static Story ofDynamicJobs(long seed) {
+		return of(seed, JobKind.where(true));
+	}
+
+	private static Story of(long seed, JobKind[] kinds) {
 		SplittableRandom random = new SplittableRandom(seed).split();
-		JobKind[] kinds = JobKind.values();
 		List<JobKind> jobs = IntStream
 			.concat(IntStream.of(Math.floorMod(seed, kinds.length)), random.ints(2, 0, kinds.length))
 			.distinct()

@@ -24,6 +24,7 @@
  * <h2>Terms</h2>
  * <ul>
  * <li>A <em>tick</em> is a call that Spring's own schedule has triggered.</li>
+ * <li>A <em>dynamic job</em> is a job of {@code Jobs.schedule}.</li>
  * <li>An <em>extra call</em> is a call that the library submits to the scheduler.</li>
  * <li>A <em>saved value</em> is a string that the store keeps with a lock, as a
  * checkpoint.</li>

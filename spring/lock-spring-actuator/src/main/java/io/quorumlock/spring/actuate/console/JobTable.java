@@ -16,12 +16,14 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.stored.ItemProgress;
 import io.quorumlock.spring.schedule.stored.JobFailureRule;
 import io.quorumlock.spring.schedule.stored.JobPause;
 import io.quorumlock.spring.schedule.stored.JobStatus;
+import io.quorumlock.spring.schedule.timing.DynamicJobName;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param path the endpoint for the buttons, or {@code null} to show no buttons
  */
 record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
+
+	private static final int MAX_ROWS = 200;
 
 	private static final int BARS = 20;
 
@@ -79,10 +83,13 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 			.sorted(Comparator.comparing((JobStatus job) -> job.overdue() == null)
 				.thenComparing((job) -> failures(job).isEmpty())
 				.thenComparing((job) -> job.paused() == null))
+			.limit(MAX_ROWS)
 			.map((job) -> Html.row("data-job=\"" + Html.escape(job.name()) + '"', title(job),
 					state(job, badge) + items(job, badge), bars(job.runs()), due(job), buttons(job)));
-		return Html.section("jobs", "Jobs", Html.table(List.of("Job", "State", "Last runs", "Due", ""), rows, "")
-				+ "<p><small>Times are in " + Html.escape(ZoneId.systemDefault().getId()) + ".</small></p>");
+		return Html.section("jobs", "Jobs",
+				Html.table(List.of("Job", "State", "Last runs", "Due", ""), rows, "")
+						+ Html.more(this.jobs.size() - MAX_ROWS) + "<p><small>Times are in "
+						+ Html.escape(ZoneId.systemDefault().getId()) + ".</small></p>");
 	}
 
 	private static String title(JobStatus job) {
@@ -91,7 +98,7 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 	}
 
 	private static String shortName(JobStatus job) {
-		return PACKAGE.matcher(job.name()).replaceFirst("");
+		return DynamicJobName.hasKey(job.name()) ? job.name() : PACKAGE.matcher(job.name()).replaceFirst("");
 	}
 
 	private static List<HistoryEntry> failures(JobStatus job) {
@@ -206,8 +213,10 @@ record JobTable(List<JobStatus> jobs, Instant now, @Nullable String path) {
 	}
 
 	private String button(JobStatus job, String action, String question) {
-		return Html.button(action, shortName(job), this.path + "/" + job.name(),
-				action + " " + shortName(job) + question, "data-arg-action=\"" + action.toLowerCase(Locale.ROOT) + '"');
+		// A key may have characters that a path cannot have
+		String selector = DynamicJobName.hasKey(job.name()) ? job.id() : job.name();
+		return Html.button(action, shortName(job), this.path + "/" + selector, action + " " + shortName(job) + question,
+				"data-arg-action=\"" + action.toLowerCase(Locale.ROOT) + '"');
 	}
 
 }

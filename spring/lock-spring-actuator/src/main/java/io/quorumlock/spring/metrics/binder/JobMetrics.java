@@ -2,6 +2,7 @@ package io.quorumlock.spring.metrics.binder;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
@@ -12,17 +13,18 @@ import io.micrometer.core.instrument.Timer;
 import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.spring.metrics.LockMeters.Tag;
 import io.quorumlock.spring.schedule.polling.JobListener;
+import io.quorumlock.spring.schedule.polling.JobStatusAssembler;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.stored.JobFailureRule;
-import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 
 /**
  * The meters of scheduled jobs. The gauges describe a job on all instances, and a scrape
- * never asks the store for them. The timer counts the runs of this instance.
+ * never asks the store for them. The timer counts the runs of this instance. The dynamic
+ * jobs of one name share their meters.
  */
 public final class JobMetrics implements JobListener, SmartInitializingSingleton {
 
@@ -56,11 +58,15 @@ public final class JobMetrics implements JobListener, SmartInitializingSingleton
 	@Override
 	public void added(String job) {
 		timeGauge(LockMeters.JOB_SUCCESS_AGE, job,
-				(status) -> (status.sinceSuccess() != null) ? status.sinceSuccess().toMillis() : Double.NaN);
+				(status) -> Optional.ofNullable(status.sinceSuccess())
+					.map((since) -> (double) since.toMillis())
+					.orElse(Double.NaN));
 		timeGauge(LockMeters.JOB_OVERDUE, job,
-				(status) -> (status.overdue() != null) ? positiveMillis(status.overdue()) : 0);
-		timeGauge(LockMeters.JOB_PAUSED, job, (status) -> (status.paused() != null)
-				? positiveMillis(Duration.between(status.paused().since(), this.ticker.now())) : 0);
+				(status) -> Optional.ofNullable(status.overdue()).map(JobMetrics::positiveMillis).orElse(0.0));
+		timeGauge(LockMeters.JOB_PAUSED, job,
+				(status) -> Optional.ofNullable(status.pause())
+					.map((pause) -> positiveMillis(Duration.between(pause.since(), this.ticker.now())))
+					.orElse(0.0));
 		Gauge
 			.builder(LockMeters.JOB_FAILURES.getName(), this.coordinator,
 					read(job, (status) -> JobFailureRule.of(status.runs()).size()))
@@ -79,22 +85,25 @@ public final class JobMetrics implements JobListener, SmartInitializingSingleton
 				LockMeters.value(outcome));
 	}
 
-	private void timeGauge(LockMeters meter, String job, ToDoubleFunction<JobStatus> millis) {
+	private void timeGauge(LockMeters meter, String job, ToDoubleFunction<JobStatusAssembler> millis) {
 		TimeGauge.builder(meter.getName(), this.coordinator, TimeUnit.MILLISECONDS, read(job, millis))
 			.tag(Tag.JOB.asString(), job)
 			.register(this.registry);
 	}
 
-	private static ToDoubleFunction<JobCoordinator> read(String job, ToDoubleFunction<JobStatus> value) {
-		return (coordinator) -> {
-			try {
-				return value.applyAsDouble(coordinator.status(job));
-			}
-			catch (IllegalArgumentException ex) {
-				// A method stops being a job when a second bean of its class appears
-				return Double.NaN;
-			}
-		};
+	/**
+	 * Returns the highest value among the jobs of a name. There may be none, because
+	 * dynamic jobs are cancelled, and because a method stops being a job when a second
+	 * bean of its class appears.
+	 */
+	private static ToDoubleFunction<JobCoordinator> read(String job, ToDoubleFunction<JobStatusAssembler> value) {
+		return (coordinator) -> coordinator.registry()
+			.ofGroup(job)
+			.stream()
+			.mapToDouble((poller) -> value.applyAsDouble(poller.assembler()))
+			.filter((each) -> !Double.isNaN(each))
+			.max()
+			.orElse(Double.NaN);
 	}
 
 	/**

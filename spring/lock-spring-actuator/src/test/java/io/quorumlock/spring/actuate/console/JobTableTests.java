@@ -5,6 +5,8 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -132,6 +134,21 @@ class JobTableTests {
 
 	private static String html(JobStatus... jobs) {
 		return table(jobs).html(String::valueOf);
+	}
+
+	@Test
+	void buttonsOfAJobWithAKeyUseItsId() {
+		JobStatus job = new JobStatus("billing@a.B.c/<d>", "billing@~12", null, "every 1m", null, State.WAITING, null,
+				null, null, null, null, null, List.of());
+		assertThat(new JobTable(List.of(job), NOW, "lockjobs").html(String::valueOf))
+			.contains("data-post=\"lockjobs/billing@~12\"", "Pause billing@a.B.c/&lt;d&gt; on all instances?");
+	}
+
+	@Test
+	void longTableIsCutAfterTheJobsThatNeedAttention() {
+		List<JobStatus> jobs = new ArrayList<>(Collections.nCopies(250, PAUSED));
+		jobs.add(OVERDUE);
+		assertThat(new JobTable(jobs, NOW, null).html(String::valueOf)).contains("invoices", "and 51 more");
 	}
 
 	private static JobTable table(JobStatus... jobs) {

@@ -19,6 +19,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.job.ScheduledJob;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.lock.key.KeyFormatter;
@@ -26,6 +27,7 @@ import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.polling.PollEvent;
 import io.quorumlock.spring.schedule.repository.JobStore;
+import io.quorumlock.spring.schedule.run.DynamicJobScheduler;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.stored.JobPause;
@@ -36,6 +38,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
+import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.Assert;
 
@@ -48,6 +51,8 @@ public final class CoordinatedJobs implements Jobs {
 	private static final Logger logger = LoggerFactory.getLogger(CoordinatedJobs.class);
 
 	private final JobRegistry registry;
+
+	private final DynamicJobScheduler dynamicJobs;
 
 	private final ItemJobDetector items;
 
@@ -63,15 +68,27 @@ public final class CoordinatedJobs implements Jobs {
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 
-	public CoordinatedJobs(JobRegistry registry, ItemJobDetector items, Function<LockName, LeaseRequest> requests,
-			Supplier<JobStore> store, Ticker time, ApplicationContext context, Supplier<List<String>> pauseWarnings) {
+	public CoordinatedJobs(JobRegistry registry, DynamicJobScheduler dynamicJobs, ItemJobDetector items,
+			Function<LockName, LeaseRequest> requests, Supplier<JobStore> store, Ticker time,
+			ApplicationContext context, Supplier<List<String>> pauseWarnings) {
 		this.registry = registry;
+		this.dynamicJobs = dynamicJobs;
 		this.items = items;
 		this.requests = requests;
 		this.store = store;
 		this.time = time;
 		this.context = context;
 		this.pauseWarnings = pauseWarnings;
+	}
+
+	@Override
+	public ScheduledJob schedule(String name, Trigger trigger, Runnable task) {
+		return this.dynamicJobs.schedule(name, trigger, task);
+	}
+
+	@Override
+	public ScheduledJob schedule(String name, Object key, Trigger trigger, Runnable task) {
+		return this.dynamicJobs.schedule(name, key, trigger, task);
 	}
 
 	@Override
@@ -174,7 +191,7 @@ public final class CoordinatedJobs implements Jobs {
 
 	private void publish(JobCommand.Type type, JobPoller job, @Nullable Instant until, String phrase) {
 		String name = job.job().name();
-		logger.atInfo().addKeyValue("job", name).log("Scheduled method {} {}", name, phrase);
+		logger.atInfo().addKeyValue("job", name).log("{} {}", job.job().subject(), phrase);
 		this.context.publishEvent(new JobCommand(type, name, until));
 	}
 

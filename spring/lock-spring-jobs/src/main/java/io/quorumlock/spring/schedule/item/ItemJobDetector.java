@@ -200,14 +200,15 @@ public final class ItemJobDetector {
 	 */
 	@Nullable RoundCall current() {
 		TaskCall taskCall = TaskCall.current();
-		if (taskCall == null || taskCall.isOneTime() || !LeaseScope.all().isEmpty()) {
+		if (taskCall == null || taskCall.isOneTime() || taskCall.handle().isDynamic() || !LeaseScope.all().isEmpty()) {
 			return null;
 		}
 		TaskOwner owner = taskCall.handle().owner();
 		if (owner == null) {
 			throw new IllegalStateException(
 					"Jobs.forEach() was called by a scheduled task that does not belong to a @Scheduled method, "
-							+ "so it cannot tell when its items are due. Call it in a plain method that is @Scheduled");
+							+ "so it cannot tell when its items are due. Call it in a plain method that is @Scheduled, "
+							+ "or schedule a job for each item with Jobs.schedule()");
 		}
 		Class<?> type = ClassUtils.getUserClass(AopUtils.getTargetClass(owner.target()));
 		return hasLock(type, owner.method()) ? null

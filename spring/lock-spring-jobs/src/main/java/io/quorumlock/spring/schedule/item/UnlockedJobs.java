@@ -4,17 +4,58 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
+import io.quorumlock.LockName;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.job.ScheduledJob;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.spring.schedule.run.DynamicJob;
+import io.quorumlock.spring.schedule.run.DynamicJobScheduler;
+import io.quorumlock.spring.schedule.scheduler.LastConfigurer;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.scheduling.Trigger;
 
 /**
  * The {@link Jobs} of an application whose locks are switched off: each instance runs all
- * items.
+ * items, and all jobs that it schedules.
  */
-public final class UnlockedJobs implements Jobs {
+public final class UnlockedJobs implements Jobs, SmartInitializingSingleton {
+
+	private final ConfigurableApplicationContext context;
+
+	private final DynamicJobScheduler dynamicJobs;
+
+	/**
+	 * Creates the bean.
+	 * @param check warns of a dynamic job that could not run
+	 */
+	public UnlockedJobs(ConfigurableApplicationContext context, Consumer<LockName> check) {
+		this.context = context;
+		this.dynamicJobs = new DynamicJobScheduler(context,
+				(name, trigger, work) -> DynamicJob.uncoordinated(name, work), check);
+		context.addApplicationListener(this.dynamicJobs);
+	}
+
+	@Override
+	public void afterSingletonsInstantiated() {
+		LastConfigurer.register(this.context.getBeanFactory(),
+				(registrar) -> Optional.ofNullable(registrar.getScheduler()).ifPresent(this.dynamicJobs::start));
+	}
+
+	@Override
+	public ScheduledJob schedule(String name, Trigger trigger, Runnable task) {
+		return this.dynamicJobs.schedule(name, trigger, task);
+	}
+
+	@Override
+	public ScheduledJob schedule(String name, Object key, Trigger trigger, Runnable task) {
+		return this.dynamicJobs.schedule(name, key, trigger, task);
+	}
 
 	@Override
 	public <T> void forEach(String name, Collection<? extends T> items, int threads, Consumer<? super T> action) {

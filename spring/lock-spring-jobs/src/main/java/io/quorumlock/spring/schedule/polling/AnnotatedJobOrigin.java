@@ -186,17 +186,7 @@ final class AnnotatedJobOrigin implements JobOrigin {
 					catch (Throwable ex) {
 						ReflectionUtils.rethrowRuntimeException(ex);
 					}
-				}, (task) -> JobHelperThreads.start(this.time, () -> {
-					try {
-						task.run();
-					}
-					catch (RuntimeException ex) {
-						logger.atError()
-							.addKeyValue("job", definition().name())
-							.setCause(ex)
-							.log("{} failed", this.method);
-					}
-				}));
+				}, JobHelperThreads.executor(this.time, definition().name(), this.method));
 	}
 
 }

@@ -17,9 +17,9 @@ import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The schedules and the clock of a {@code @Scheduled} method, which follow the tasks that
- * Spring has for it. A change has the same effect on the store as a restart with the new
- * schedules.
+ * The schedules and the clock of a {@code @Scheduled} method or a dynamic job, which
+ * follow the tasks that Spring has for it. A change has the same effect on the store as a
+ * restart with the new schedules.
  * <p>
  * A method without any task keeps its last schedules, or at first those that its
  * annotations declare. That is the case during a refresh or a shutdown, for a lazy bean,
@@ -115,6 +115,11 @@ final class CurrentSchedule {
 
 	synchronized void switchOff() {
 		changeTo(List.of());
+	}
+
+	/** Takes a schedule for which there is no task yet. */
+	synchronized void declare(Schedule schedule) {
+		changeTo(List.of(schedule));
 	}
 
 	private void added(TaskHandle handle) {

@@ -1,10 +1,16 @@
 package io.quorumlock.spring.schedule.polling;
 
+import java.util.concurrent.Executor;
+
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The threads that the library starts beside Spring's scheduler, mainly to run items. */
 public final class JobHelperThreads {
+
+	private static final Logger logger = LoggerFactory.getLogger(JobHelperThreads.class);
 
 	private static final ThreadLocal<@Nullable Boolean> IS_JOB_THREAD = new ThreadLocal<>();
 
@@ -19,6 +25,22 @@ public final class JobHelperThreads {
 			}
 			finally {
 				IS_JOB_THREAD.remove();
+			}
+		});
+	}
+
+	/**
+	 * Returns an executor that takes the place of the scheduler for one job, and logs the
+	 * job's exceptions.
+	 * @param subject names the job in the log
+	 */
+	static Executor executor(TimeSource time, String job, Object subject) {
+		return (task) -> start(time, () -> {
+			try {
+				task.run();
+			}
+			catch (RuntimeException ex) {
+				logger.atError().addKeyValue("job", job).setCause(ex).log("{} failed", subject);
 			}
 		});
 	}

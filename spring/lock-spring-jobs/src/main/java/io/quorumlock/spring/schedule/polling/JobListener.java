@@ -8,14 +8,15 @@ import io.quorumlock.spring.schedule.stored.HistoryEntry;
 public interface JobListener {
 
 	/**
-	 * Called once for each job. A job that is registered in code is only known after its
-	 * first call.
+	 * Called once for each job, and once for all dynamic jobs of a name. A job that is
+	 * registered in code is only known after its first call.
 	 */
 	void added(String job);
 
 	/**
 	 * Called when a run has ended on this instance. A round of items is reported only by
 	 * the instance that records its end.
+	 * @param job the name that was passed to {@link #added}
 	 */
 	void ended(String job, HistoryEntry.Outcome outcome, Duration duration);
 

@@ -12,10 +12,11 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a job's schedule comes from: a {@code @Scheduled} annotation, or a task that was
- * registered in code. The origin is chosen when the job is registered. No method blocks.
+ * Where a job's schedule comes from: a {@code @Scheduled} annotation, a call of
+ * {@code Jobs.schedule}, or a task that was registered in code. The origin is chosen when
+ * the job is registered. No method blocks.
  */
-public sealed interface JobOrigin permits AnnotatedJobOrigin, ProgrammaticJobOrigin {
+public sealed interface JobOrigin permits AnnotatedJobOrigin, DynamicJobOrigin, ProgrammaticJobOrigin {
 
 	/** Returns the job with its present schedules, which may change at any time. */
 	JobDefinition definition();

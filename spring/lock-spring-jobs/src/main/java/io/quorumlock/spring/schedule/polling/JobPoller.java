@@ -65,6 +65,8 @@ public final class JobPoller {
 
 	private final MissedRunDetector detector;
 
+	private final PollBatcher batcher;
+
 	private final PollSchedule schedule;
 
 	private final PollTimer timer;
@@ -83,12 +85,14 @@ public final class JobPoller {
 		this.store = store;
 		this.time = time;
 		this.application = application;
+		this.batcher = batcher;
 		this.stateReader = new JobStateReader(job, store, time);
 		this.replicator = new JobStateReplicator(job, store, roles);
 		this.operator = new OperatorRuns(job, time, application, () -> on(PollEvent.OPERATOR_CALL_ENDED));
 		this.filter = new CallFilter(this, job, store, this.stateReader);
 		this.detector = new MissedRunDetector(job, store, application, roles, this.stateReader);
-		this.schedule = new PollSchedule(job, store, time, batcher, this::hasItems);
+		this.schedule = new PollSchedule(job, store, time, batcher, this::hasItems,
+				() -> this.state.call() == PollState.Call.SUBMITTED);
 		this.timer = new PollTimer(time, batcher, this.schedule, this::poll);
 	}
 
@@ -129,7 +133,12 @@ public final class JobPoller {
 	}
 
 	public JobStatus status() {
-		return new JobStatusAssembler(this.job, this.store.get().canBeQueried()).status();
+		return assembler().status();
+	}
+
+	/** Returns the parts of the status, which are cheaper than all of it. */
+	public JobStatusAssembler assembler() {
+		return new JobStatusAssembler(this.job, this.store.get().canBeQueried());
 	}
 
 	/**
@@ -208,8 +217,8 @@ public final class JobPoller {
 		// code and must not run on a thread of the store
 		Executor ownThread = (task) -> this.time.schedule(Duration.ZERO, task);
 		return CompletableFuture.completedFuture(null)
-			.thenCompose((begun) -> refresh())
-			.thenCompose((done) -> this.replicator.copyIfNeeded())
+			.thenCompose(
+					(begun) -> this.batcher.send(() -> refresh().thenCompose((done) -> this.replicator.copyIfNeeded())))
 			.thenCompose((done) -> this.detector.needsCall(this.state, this.rounds)
 					? this.detector.awaitLock(this::refresh) : CompletableFuture.completedFuture(false))
 			.thenAcceptAsync((isLockFree) -> {

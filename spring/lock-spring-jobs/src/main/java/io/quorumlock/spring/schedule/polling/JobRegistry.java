@@ -22,8 +22,11 @@ import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.job.JobLock;
+import io.quorumlock.spring.schedule.scheduler.DynamicTask;
+import io.quorumlock.spring.schedule.scheduler.JobTrigger;
 import io.quorumlock.spring.schedule.scheduler.TaskOwner;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
+import io.quorumlock.spring.schedule.timing.DynamicJobName;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,11 +34,14 @@ import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
+import org.springframework.util.Assert;
 
 /** The jobs of an application, and the names by which they are known. Thread-safe. */
 public final class JobRegistry {
 
 	private static final Logger logger = LoggerFactory.getLogger(JobRegistry.class);
+
+	private static final Comparator<JobPoller> BY_NAME = Comparator.comparing((poller) -> poller.job().name());
 
 	private final JobFactory factory;
 
@@ -48,19 +54,22 @@ public final class JobRegistry {
 	/** The jobs by class and method name, including those whose cron is disabled. */
 	private final ConcurrentMap<String, JobPoller> jobs = new ConcurrentSkipListMap<>();
 
+	private final DynamicJobIndex dynamicJobs;
+
 	/** The methods that cannot be jobs, because more than one object may have them. */
 	private final Set<String> ambiguous = ConcurrentHashMap.newKeySet();
 
 	/** How the scheduled methods were declared, by {@link TaskOwner#key}. */
 	private final Map<List<String>, Declaration> declarations = new ConcurrentHashMap<>();
 
-	/** The names of the jobs that have ever been enabled. */
+	/** The groups of the jobs that have ever been enabled. */
 	private final Set<String> announced = new HashSet<>();
 
 	public JobRegistry(JobFactory factory, BeanFactory beans, TaskSchedulerDecorator decorator) {
 		this.factory = factory;
 		this.beans = beans;
 		this.decorator = decorator;
+		this.dynamicJobs = factory.dynamicJobs();
 	}
 
 	/**
@@ -84,12 +93,12 @@ public final class JobRegistry {
 		this.declarations.values().removeIf((each) -> each.job().method().equals(job.method()));
 		close(this.jobs.remove(job.method()));
 		if (job.isEnabled()) {
-			logger.warn(
-					isPrototype
-							? "Bean '{}' is a prototype, so its scheduled method {} runs on every instance. "
-									+ "Make the bean a singleton"
-							: "Several beans, one of which is '{}', have the scheduled method {}, so it runs on every "
-									+ "instance. Give each of these beans a class of its own",
+			logger.warn(isPrototype
+					? "Bean '{}' is a prototype, so its scheduled method {} runs on every instance. "
+							+ "Make the bean a singleton, or schedule its work with Jobs.schedule()"
+					: "Several beans, one of which is '{}', have the scheduled method {}, so it runs on every "
+							+ "instance. Give each of these beans a class of its own, or schedule their work "
+							+ "with Jobs.schedule() and a key for each bean",
 					method.bean(), job.method());
 		}
 		return null;
@@ -107,6 +116,30 @@ public final class JobRegistry {
 		// The lock's name does not become the id, because other jobs from code may use
 		// the same lock and are not known before their first call
 		return put(this.factory.ofTaskFromCode(job, new JobLock.Plain(null, lock), this.listeners));
+	}
+
+	/**
+	 * Adds a dynamic job, which must not exist yet.
+	 * @throws IllegalArgumentException if a method has the name of its group
+	 */
+	public synchronized JobPoller addDynamic(DynamicJobName name, JobTrigger trigger, DynamicTask task) {
+		for (JobPoller other : this.jobs.values()) {
+			Assert.isTrue(!other.job().name().equals(name.group()),
+					() -> "The job of " + other.job().definition().method() + " already has the name '" + name.group()
+							+ "'. Pass another name to Jobs.schedule()");
+		}
+		JobGroup group = this.dynamicJobs.group(name.group());
+		JobPoller poller = this.factory.ofDynamicJob(name, group, trigger, task, this.listeners);
+		this.dynamicJobs.add(group, poller);
+		announce(poller.job());
+		return poller;
+	}
+
+	/** Removes a dynamic job. A run that has begun is still saved. */
+	public synchronized void removeDynamic(JobPoller poller) {
+		((DynamicJobOrigin) poller.job().origin()).cancel();
+		this.dynamicJobs.remove(poller);
+		poller.close();
 	}
 
 	/**
@@ -160,12 +193,12 @@ public final class JobRegistry {
 	/** Tells a listener about all jobs, including those that are already known. */
 	public synchronized void addListener(JobListener listener) {
 		this.listeners.add(listener);
-		enabled().forEach((poller) -> listener.added(poller.job().name()));
+		enabled().stream().map((poller) -> poller.job().group()).distinct().forEach(listener::added);
 	}
 
 	private void announce(JobState job) {
-		if (job.definition().isEnabled() && this.announced.add(job.name())) {
-			this.listeners.forEach((listener) -> listener.added(job.name()));
+		if (job.definition().isEnabled() && this.announced.add(job.group())) {
+			this.listeners.forEach((listener) -> listener.added(job.group()));
 		}
 	}
 
@@ -173,12 +206,13 @@ public final class JobRegistry {
 	 * Makes the name of each job's lock its id, unless another job uses the same name.
 	 */
 	private void identify() {
-		Map<String, Long> uses = all().stream()
+		Map<String, Long> uses = this.jobs.values()
+			.stream()
 			.map(JobPoller::job)
 			.flatMap((job) -> Stream.of(job.declaredLock().name(), job.definition().explicitName()).distinct())
 			.filter(Objects::nonNull)
 			.collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-		for (JobPoller poller : all()) {
+		for (JobPoller poller : this.jobs.values()) {
 			String name = poller.job().declaredLock().name();
 			poller.job().repository().identifyBy((name != null && Objects.equals(uses.get(name), 1L)) ? name : null);
 		}
@@ -186,9 +220,10 @@ public final class JobRegistry {
 
 	private void requireUniqueName(JobDefinition job, Method method) {
 		for (JobPoller other : all()) {
-			if (other.job().name().equals(job.name())) {
+			if (other.job().group().equals(job.name())) {
 				throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(method.getDeclaringClass(), method,
-						"its job has the name \"" + job.name() + "\", and so has " + other.job().definition().method(),
+						"its job has the name \"" + job.name() + "\", and so has " + (other.job().isDynamic()
+								? "a job of Jobs.schedule()" : other.job().definition().method()),
 						"Give each job a @JobName of its own")));
 			}
 		}
@@ -234,15 +269,33 @@ public final class JobRegistry {
 	}
 
 	public Collection<JobPoller> all() {
-		return this.jobs.values();
+		return Stream.concat(this.jobs.values().stream(), this.dynamicJobs.all().stream()).toList();
 	}
 
 	/** Returns the jobs whose schedule is not disabled, in the order of their names. */
 	public List<JobPoller> enabled() {
-		return all().stream()
+		return Stream.concat(enabledMethods().stream(), this.dynamicJobs.all().stream()).sorted(BY_NAME).toList();
+	}
+
+	/** Returns the {@linkplain #enabled enabled} jobs that are not dynamic. */
+	public List<JobPoller> enabledMethods() {
+		return this.jobs.values()
+			.stream()
 			.filter((poller) -> poller.job().definition().isEnabled())
-			.sorted(Comparator.comparing((poller) -> poller.job().name()))
+			.sorted(BY_NAME)
 			.toList();
+	}
+
+	/** Returns whether there are too many dynamic jobs to read all of them at once. */
+	public boolean hasManyDynamicJobs() {
+		return this.dynamicJobs.all().size() > DynamicJobIndex.FEW;
+	}
+
+	/** Returns the enabled jobs that have a tag of meters, which may be none. */
+	public Collection<JobPoller> ofGroup(String group) {
+		Collection<JobPoller> dynamic = this.dynamicJobs.ofGroup(group);
+		return !dynamic.isEmpty() ? dynamic
+				: enabledMethods().stream().filter((poller) -> poller.job().name().equals(group)).toList();
 	}
 
 	/**
@@ -250,15 +303,19 @@ public final class JobRegistry {
 	 * or by its id.
 	 */
 	public JobPoller find(String name) {
-		return find(name, enabled());
+		return find(name, enabledMethods());
 	}
 
 	/** Finds a job as {@link #find} does, even if its cron is disabled. */
 	public JobPoller findAny(String name) {
-		return find(name, all());
+		return find(name, this.jobs.values());
 	}
 
-	private static JobPoller find(String name, Collection<JobPoller> among) {
+	private JobPoller find(String name, Collection<JobPoller> among) {
+		JobPoller dynamic = this.dynamicJobs.find(name);
+		if (dynamic != null) {
+			return dynamic;
+		}
 		List<Predicate<JobState>> ways = List.of((job) -> job.name().equals(name),
 				(job) -> job.definition().method().equals(name),
 				(job) -> job.definition().method().endsWith("." + name), (job) -> job.repository().id().equals(name));
@@ -270,8 +327,15 @@ public final class JobRegistry {
 		}
 		throw new IllegalArgumentException("No job has that name, or several jobs match it. "
 				+ "Name one of the scheduled methods " + among.stream().map((poller) -> poller.job().name()).toList()
+				+ describeDynamicJobs()
 				+ ". A job with a disabled cron expression is not listed, and a job that is registered in code is "
 				+ "listed only after its first call");
+	}
+
+	private String describeDynamicJobs() {
+		List<String> examples = this.dynamicJobs.all().stream().limit(3).map((poller) -> poller.job().name()).toList();
+		return examples.isEmpty() ? "" : ", or one job that this instance has passed to Jobs.schedule(), such as "
+				+ String.join(" or ", examples);
 	}
 
 	private record Declaration(JobDefinition job, JobLock lock, BeanMethod method) {

@@ -51,6 +51,8 @@ public final class JobState {
 
 	private final String name;
 
+	private final JobGroup group;
+
 	private final JobLock declaredLock;
 
 	private final JobOrigin origin;
@@ -76,9 +78,6 @@ public final class JobState {
 	/** Whether an operator has asked for a run while the job was busy. */
 	private boolean requested;
 
-	/** Whether a problem has been logged since the last success, to log it only once. */
-	private boolean failing;
-
 	private JobView view = JobView.EMPTY;
 
 	/** When the view was seen, by the monotonic clock. */
@@ -96,9 +95,10 @@ public final class JobState {
 	/** The view of the latest holder on this instance. Queries never replace it. */
 	private @Nullable HeldView held;
 
-	JobState(String name, JobLock lock, JobStateRepository repository, JobOrigin origin, Ticker time,
+	JobState(String name, JobGroup group, JobLock lock, JobStateRepository repository, JobOrigin origin, Ticker time,
 			List<JobListener> listeners) {
 		this.name = name;
+		this.group = group;
 		this.declaredLock = lock;
 		this.lock = lock.lock();
 		this.repository = repository;
@@ -122,6 +122,20 @@ public final class JobState {
 
 	public String name() {
 		return this.name;
+	}
+
+	/** Returns the name of the job's {@link JobGroup}. */
+	String group() {
+		return this.group.name();
+	}
+
+	public boolean isDynamic() {
+		return this.origin instanceof DynamicJobOrigin;
+	}
+
+	/** Names the job at the beginning of a message. */
+	public String subject() {
+		return (isDynamic() ? "Job " : "Scheduled method ") + this.name;
 	}
 
 	public JobLock declaredLock() {
@@ -206,7 +220,7 @@ public final class JobState {
 		return again;
 	}
 
-	synchronized boolean isBusy() {
+	public synchronized boolean isBusy() {
 		return this.busy;
 	}
 
@@ -214,19 +228,17 @@ public final class JobState {
 	 * Records a problem that keeps the job from running or from being saved. Returns
 	 * whether it is the first since the last success, and should therefore be logged.
 	 */
-	public synchronized boolean recordFailure() {
-		boolean first = !this.failing;
-		this.failing = true;
-		return first;
+	public boolean recordFailure() {
+		return !this.group.failing().getAndSet(true);
 	}
 
-	public synchronized void recordSuccess() {
-		this.failing = false;
+	public void recordSuccess() {
+		this.group.failing().set(false);
 	}
 
 	/** Tells the {@link JobListener listeners} that a run or a round has ended. */
 	public void announceEnd(HistoryEntry.Outcome outcome, Duration duration) {
-		this.listeners.forEach((listener) -> listener.ended(this.name, outcome, duration));
+		this.listeners.forEach((listener) -> listener.ended(group(), outcome, duration));
 	}
 
 	public synchronized void beginSaving() {

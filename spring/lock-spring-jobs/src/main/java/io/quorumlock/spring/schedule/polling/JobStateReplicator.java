@@ -13,16 +13,19 @@ import io.quorumlock.election.Leadership;
 import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.repository.RunRepository;
+import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 
 /**
  * Copies the saved state of a job to the places that lack it, without waiting for the
- * job's next run, which may be a year away. There are two such cases:
+ * job's next run, which may be a year away. There are three such cases:
  * <ul>
  * <li>A run that was saved under only one of the job's keys is copied to the other key,
  * so that the next deployment can rename the class or change the schedule.</li>
  * <li>In a quorum, a saved value may be missing on some nodes. Reading it as the lock's
  * holder copies it to those nodes, so that the servers can be replaced one by one.</li>
+ * <li>The values of a dynamic job expire. They are saved again at an interval, so that
+ * they stay for as long as an instance has the job, however seldom it runs.</li>
  * </ul>
  * <p>
  * The {@link JobPoller} calls this class at each poll. No method blocks.
@@ -44,6 +47,9 @@ final class JobStateReplicator {
 	/** Whether the values of the control locks have been copied to all nodes. */
 	private volatile boolean spread;
 
+	/** Whether this instance has renewed the control values, but not yet the runs. */
+	private volatile boolean renewsRuns;
+
 	JobStateReplicator(JobState job, Supplier<JobStore> store, Function<String, Leadership> roles) {
 		this.job = job;
 		this.store = store;
@@ -59,9 +65,29 @@ final class JobStateReplicator {
 				return copyIfNeeded();
 			});
 		}
-		return !this.job.isUncopied() ? CompletableFuture.completedFuture(null)
-				: copyRuns().exceptionally((failure) -> false)
-					.thenAccept((isCopied) -> this.job.setUncopied(!isCopied));
+		if (this.job.repository().isAged()) {
+			return this.job.repository().renewControlValues().thenCompose((isRenewed) -> {
+				this.renewsRuns = isRenewed;
+				return copyRunsIfNeeded();
+			});
+		}
+		return copyRunsIfNeeded();
+	}
+
+	private CompletableFuture<?> copyRunsIfNeeded() {
+		if (this.renewsRuns) {
+			SavedRun.Last last = this.job.view().last();
+			this.renewsRuns = last == null || this.job.repository().needsRenewal(last.age());
+		}
+		if (!this.job.isUncopied() && !this.renewsRuns) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return copyRuns().exceptionally((failure) -> false).thenAccept((isCopied) -> {
+			if (isCopied) {
+				this.job.setUncopied(false);
+				this.renewsRuns = false;
+			}
+		});
 	}
 
 	/**
@@ -95,7 +121,7 @@ final class JobStateReplicator {
 
 	private CompletableFuture<Boolean> copy(RunRepository repository) {
 		long version = this.job.version();
-		return repository.copyToAllKeys(() -> this.job.version() == version && !this.job.isBusy());
+		return repository.copyToAllKeys(this.renewsRuns, () -> this.job.version() == version && !this.job.isBusy());
 	}
 
 }

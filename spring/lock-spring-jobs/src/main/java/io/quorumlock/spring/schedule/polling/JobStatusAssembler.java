@@ -2,6 +2,7 @@ package io.quorumlock.spring.schedule.polling;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
@@ -19,16 +20,13 @@ import org.jspecify.annotations.Nullable;
  *
  * @param canBeQueried whether polls can see the runs of other instances
  */
-record JobStatusAssembler(JobState job, boolean canBeQueried) {
+public record JobStatusAssembler(JobState job, boolean canBeQueried) {
 
 	JobStatus status() {
-		TaskHandle handle = this.job.origin().handle();
 		JobView view = this.job.view();
 		JobTiming timing = this.job.timing(view);
-		JobPause pause = this.job.pauses().current();
-		Duration overdue = (pause == null && this.job.origin().isExpected() && this.canBeQueried)
-				? timing.overdue((handle != null) ? handle.timing().notBefore() : Instant.EPOCH, this.job.clockLead())
-				: null;
+		JobPause pause = pause();
+		Duration overdue = overdue(timing, pause);
 		SavedRun.Last last = view.last();
 		Instant next = (last != null || this.job.definition().zone() != null) ? timing.nextAfterRunning() : null;
 		next = this.job.origin().plannedByTrigger().orElse(next);
@@ -43,6 +41,34 @@ record JobStatusAssembler(JobState job, boolean canBeQueried) {
 				(last != null) ? last.run().succeeded(view.succeededAt()) : null, next,
 				sinceSuccess(view, timing.now()), pause, (progress != null) ? progress.summary(timing.now()) : null,
 				this.job.runKind().shown(view, timing.now()));
+	}
+
+	/**
+	 * Returns for how long the job has been late, or {@code null} if it is not overdue.
+	 */
+	public @Nullable Duration overdue() {
+		return overdue(this.job.timing(this.job.view()), pause());
+	}
+
+	private @Nullable Duration overdue(JobTiming timing, @Nullable JobPause pause) {
+		TaskHandle handle = this.job.origin().handle();
+		return (pause == null && this.job.origin().isExpected() && this.canBeQueried)
+				? timing.overdue((handle != null) ? handle.timing().notBefore() : Instant.EPOCH, this.job.clockLead())
+				: null;
+	}
+
+	public @Nullable JobPause pause() {
+		return this.job.pauses().current();
+	}
+
+	/** Returns the last runs, the latest first. */
+	public List<HistoryEntry> runs() {
+		return this.job.runKind().shown(this.job.view(), this.job.now());
+	}
+
+	/** Returns the time since the last success, or {@code null} if there was none. */
+	public @Nullable Duration sinceSuccess() {
+		return sinceSuccess(this.job.view(), this.job.now());
 	}
 
 	private JobStatus.State state(JobView view, @Nullable JobPause pause, @Nullable Duration overdue) {

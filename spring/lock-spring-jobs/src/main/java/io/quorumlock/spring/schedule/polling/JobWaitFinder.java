@@ -3,7 +3,9 @@ package io.quorumlock.spring.schedule.polling;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
@@ -36,19 +38,22 @@ public final class JobWaitFinder {
 	}
 
 	public List<ApplicationWait> find(StartupBlocker startup) {
-		List<JobPoller> scheduled = this.registry.enabled()
+		List<JobPoller> scheduled = this.registry.all()
 			.stream()
-			.filter((poller) -> poller.job().origin().handle() != null)
+			.filter((poller) -> poller.job().origin().handle() != null && poller.job().definition().isEnabled())
 			.toList();
 		List<ApplicationWait> waits = new ArrayList<>();
 		if (scheduled.stream()
 			.anyMatch((poller) -> !poller.hasBegun() && poller.job().definition().onMissed() == OnMissed.RUN)) {
 			waits.add(startup.waitOf("The catch-up of missed runs"));
 		}
+		// The jobs of a group that wait for the same thing are reported as one
+		Map<String, ApplicationWait> ofJobs = new TreeMap<>();
 		scheduled.stream()
 			.filter((poller) -> poller.hasBegun() && poller.mayRunHere())
 			.flatMap((poller) -> Stream.ofNullable(ofOverdue(poller)))
-			.forEach(waits::add);
+			.forEach((wait) -> ofJobs.putIfAbsent(wait.subject() + " " + wait.cause(), wait));
+		waits.addAll(ofJobs.values());
 		return waits;
 	}
 
@@ -57,12 +62,12 @@ public final class JobWaitFinder {
 	 * in a run elsewhere.
 	 */
 	private @Nullable ApplicationWait ofOverdue(JobPoller poller) {
-		Duration overdue = poller.status().overdue();
+		Duration overdue = poller.assembler().overdue();
 		if (overdue == null) {
 			return null;
 		}
 		JobState job = poller.job();
-		String subject = "Job " + job.name();
+		String subject = job.name().equals(job.group()) ? "Job " + job.name() : "A job with the name " + job.group();
 		if (job.view().history().isRunning()) {
 			return (job.isBusy() || poller.hasItems()) ? new ApplicationWait(subject, "its previous run to end",
 					"Take a thread dump to see where that run is") : null;
@@ -89,6 +94,9 @@ public final class JobWaitFinder {
 	private List<String> runningTasks() {
 		return this.running.stream().map((call) -> {
 			TaskOwner owner = call.handle().owner();
+			if (call.handle().isDynamic()) {
+				return call.handle().toString();
+			}
 			return (owner != null) ? owner.method().getDeclaringClass().getName() + "." + owner.method().getName()
 					: "a task from code";
 		}).distinct().sorted().toList();

@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.quorumlock.spring.schedule.repository.JobStore;
@@ -16,7 +17,7 @@ import io.quorumlock.time.Timers;
  * the same moment, and the polls that fall on one instant go to the store as one batch.
  * Times are those of the monotonic clock. Thread-safe.
  */
-final class PollBatcher {
+sealed class PollBatcher permits PacedPollBatcher {
 
 	private final TimeSource time;
 
@@ -59,8 +60,23 @@ final class PollBatcher {
 			group = this.groups.remove(at);
 		}
 		if (group != null) {
-			this.store.get().inOneBatch(() -> group.polls().forEach(Runnable::run));
+			begin(() -> group.polls().forEach(Runnable::run));
 		}
+	}
+
+	/** Begins the polls of one instant. */
+	void begin(Runnable polls) {
+		this.store.get().inOneBatch(polls);
+	}
+
+	/** Sends the requests of a poll when it is their turn. */
+	CompletableFuture<?> send(Supplier<CompletableFuture<?>> requests) {
+		return requests.get();
+	}
+
+	/** Returns the interval that applies to polls for which no run is waiting. */
+	Duration relaxed(Duration interval) {
+		return interval;
 	}
 
 	private record Group(Set<Runnable> polls, Timers.Timer timer) {

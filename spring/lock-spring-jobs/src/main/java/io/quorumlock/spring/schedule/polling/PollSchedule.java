@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.quorumlock.spring.schedule.repository.JobStore;
+import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.time.Ticker;
@@ -53,6 +54,9 @@ final class PollSchedule {
 
 	private final BooleanSupplier hasItems;
 
+	/** Tells whether an extra call is waiting for a thread of the scheduler. */
+	private final BooleanSupplier isCallQueued;
+
 	private volatile long polledAt;
 
 	/**
@@ -60,12 +64,14 @@ final class PollSchedule {
 	 */
 	private final AtomicReference<@Nullable Long> yieldedAt = new AtomicReference<>();
 
-	PollSchedule(JobState job, Supplier<JobStore> store, Ticker time, PollBatcher batcher, BooleanSupplier hasItems) {
+	PollSchedule(JobState job, Supplier<JobStore> store, Ticker time, PollBatcher batcher, BooleanSupplier hasItems,
+			BooleanSupplier isCallQueued) {
 		this.job = job;
 		this.store = store;
 		this.time = time;
 		this.batcher = batcher;
 		this.hasItems = hasItems;
+		this.isCallQueued = isCallQueued;
 	}
 
 	void pollBegins() {
@@ -87,7 +93,8 @@ final class PollSchedule {
 		Duration left = untilMissed(now);
 		if (left.compareTo(Duration.ZERO) <= 0) {
 			// The job is due, but this instance cannot call it now
-			left = Duration.ofNanos(this.batcher.after(now, ATTENTIVE) - now);
+			Duration interval = isHeldUpHere() ? this.batcher.relaxed(ATTENTIVE) : ATTENTIVE;
+			left = Duration.ofNanos(this.batcher.after(now, interval) - now);
 		}
 		return (left.compareTo(Duration.ofNanos(poll - now)) < 0) ? now + left.toNanos() : poll;
 	}
@@ -103,7 +110,15 @@ final class PollSchedule {
 	}
 
 	private Duration interval() {
-		return (this.job.pauses().current() != null || this.hasItems.getAsBoolean()) ? WAITING : idleInterval();
+		boolean isWaiting = this.job.pauses().current() != null || this.hasItems.getAsBoolean();
+		return this.batcher.relaxed(isWaiting ? WAITING : idleInterval());
+	}
+
+	/** Returns whether a further poll would not bring a due run any closer. */
+	private boolean isHeldUpHere() {
+		TaskHandle handle = this.job.origin().handle();
+		return handle == null || handle.timing().notBefore().isAfter(this.job.now())
+				|| this.job.pauses().current() != null || this.isCallQueued.getAsBoolean();
 	}
 
 	private Duration idleInterval() {

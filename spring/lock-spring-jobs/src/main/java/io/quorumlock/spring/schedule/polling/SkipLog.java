@@ -21,7 +21,7 @@ public final class SkipLog {
 
 	/** Logs a skipped call, with the reason as the end of a sentence. */
 	public static void skipped(JobState job, String reason) {
-		logger.atDebug().addKeyValue("job", job.name()).log("Scheduled method {} is skipped: {}", job.name(), reason);
+		logger.atDebug().addKeyValue("job", job.name()).log("{} is skipped: {}", job.subject(), reason);
 	}
 
 }

@@ -40,6 +40,9 @@
  * <li>every second while the job is paused or waiting, or has open items on this
  * instance</li>
  * </ul>
+ * <p>
+ * {@code PacedPollBatcher} limits the polls of dynamic jobs, of which there may be
+ * thousands.
  */
 @NullMarked
 package io.quorumlock.spring.schedule.polling;

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.stored.ShortDigest;
+import io.quorumlock.spring.schedule.timing.DynamicJobName;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +53,14 @@ record JobKeys(String id, List<String> control, List<String> runs) {
 		// digest makes sure that only jobs with equal schedules share their runs
 		return new JobKeys(lockName, both(prefixed(lockName), job),
 				both(prefixed(lockName + ":" + ShortDigest.of(job.signature())), job));
+	}
+
+	/**
+	 * Returns the keys of a dynamic job. Its runs need no key of their own, because its
+	 * lock has one. No method and no item can have these keys.
+	 */
+	static JobKeys of(DynamicJobName job) {
+		return new JobKeys(job.id(), List.of(PREFIX + "@" + job.id()), List.of("_dynamic_job_"));
 	}
 
 	private static List<String> both(String key, JobDefinition job) {

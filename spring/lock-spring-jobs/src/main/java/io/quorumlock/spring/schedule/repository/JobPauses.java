@@ -1,17 +1,19 @@
 package io.quorumlock.spring.schedule.repository;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 
-import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.stored.JobPause;
 import io.quorumlock.spring.schedule.stored.PauseCommand;
 import io.quorumlock.spring.schedule.stored.PauseScope;
+import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,6 +114,15 @@ public final class JobPauses {
 					(leases) -> readAsHolder(leases).thenCompose((stored) -> how.apply(stored, leases)));
 	}
 
+	/** Saves the values again as they are, so that their retention begins anew. */
+	CompletableFuture<?> renew(Function<String, Lease> leases) {
+		return readAsHolder(leases).thenCompose(
+				(stored) -> Futures.all(stored.all().stream().filter((value) -> value.saved() != null).toList(),
+						(value) -> leases.apply(value.place().lock())
+							.checkpoint(value.place().key())
+							.saveAsync(Objects.requireNonNull(value.saved()), this.repository.retention().ofPause())));
+	}
+
 	CompletableFuture<PauseValues> readAsHolder(Function<String, Lease> leases) {
 		return PauseValues.read(this.repository.keys(), this.scope,
 				(key, valueKey) -> leases.apply(key).checkpoint(valueKey).readAsync());
@@ -130,7 +141,7 @@ public final class JobPauses {
 			saved = saved
 				.thenCompose((former) -> leases.apply(place.lock())
 					.checkpoint(place.key())
-					.saveAsync(place.valueFor(labeled), Checkpoint.MAX_RETENTION))
+					.saveAsync(place.valueFor(labeled), this.repository.retention().ofPause()))
 				.thenRun(() -> saw(command, null));
 		}
 		return saved;

@@ -21,6 +21,7 @@ import io.quorumlock.spring.schedule.stored.PauseScope;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.timing.DynamicJobName;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
@@ -42,20 +43,35 @@ public final class JobStateRepository {
 
 	private final JobPauses pauses;
 
-	private JobDefinition job;
+	private final JobRetention retention;
+
+	/** The job from which the keys follow, or {@code null} if they never change. */
+	private @Nullable JobDefinition job;
 
 	private @Nullable String lockName;
 
 	private volatile JobKeys keys;
 
+	/** Whether the schedule was last seen so old that all values have to be renewed. */
+	private volatile boolean aged;
+
 	public JobStateRepository(JobDefinition job, JobLock lock, Supplier<JobStore> store, TimeSource time) {
 		this.job = job;
 		this.store = store;
 		this.time = time;
+		this.retention = JobRetention.OF_METHOD;
 		this.keys = JobKeys.of(job, null);
 		LockName known = lock.lock();
 		String name = (lock.name() == null && known != null) ? known.name() : lock.name();
 		this.pauses = new JobPauses(this, job.name(), PauseScope.of((name != null) ? name : job.explicitName()));
+	}
+
+	public JobStateRepository(DynamicJobName job, Supplier<JobStore> store, TimeSource time) {
+		this.store = store;
+		this.time = time;
+		this.retention = JobRetention.OF_DYNAMIC_JOB;
+		this.keys = JobKeys.of(job);
+		this.pauses = new JobPauses(this, job.name(), PauseScope.of(null));
 	}
 
 	/** Returns the name under which the store knows the job. */
@@ -68,16 +84,20 @@ public final class JobStateRepository {
 	 * @param lockName the name, or {@code null} if the job has no lock name to itself
 	 */
 	public synchronized void identifyBy(@Nullable String lockName) {
-		this.lockName = lockName;
-		this.keys = JobKeys.of(this.job, lockName);
+		if (this.job != null) {
+			this.lockName = lockName;
+			this.keys = JobKeys.of(this.job, lockName);
+		}
 	}
 
 	/**
 	 * Changes to the keys that an instance would use if it started with other schedules.
 	 */
 	public synchronized void follow(JobDefinition rescheduled) {
-		this.job = rescheduled;
-		identifyBy(this.lockName);
+		if (this.job != null) {
+			this.job = rescheduled;
+			identifyBy(this.lockName);
+		}
 	}
 
 	public JobPauses pauses() {
@@ -86,6 +106,10 @@ public final class JobStateRepository {
 
 	JobKeys keys() {
 		return this.keys;
+	}
+
+	JobRetention retention() {
+		return this.retention;
 	}
 
 	JobStore store() {
@@ -98,7 +122,7 @@ public final class JobStateRepository {
 
 	/** Opens the runs for the holder of the job's lock or role. */
 	public RunRepository under(Lease lease) {
-		return new RunRepository(store(), this.keys, (key) -> lease);
+		return new RunRepository(store(), this.keys, this.retention, (key) -> lease);
 	}
 
 	/**
@@ -106,7 +130,8 @@ public final class JobStateRepository {
 	 */
 	public <T> CompletableFuture<T> underControlLocks(Function<RunRepository, CompletableFuture<T>> work) {
 		JobKeys where = this.keys;
-		return store().locked(where.control(), (leases) -> work.apply(new RunRepository(store(), where, leases)));
+		return store().locked(where.control(),
+				(leases) -> work.apply(new RunRepository(store(), where, this.retention, leases)));
 	}
 
 	/** Queries the runs that are saved with the job's lock or role. */
@@ -162,6 +187,40 @@ public final class JobStateRepository {
 		List<String> control = this.keys.control();
 		return store().locked(control, (leases) -> CompletableFuture.allOf(this.pauses.readAsHolder(leases),
 				Futures.all(control, (key) -> leases.apply(key).checkpoint(ScheduleRecorder.KEY).readAsync())));
+	}
+
+	/** Notes the age of the saved schedule, which tells when to renew all values. */
+	void sawSchedule(Duration age) {
+		this.aged = needsRenewal(age);
+	}
+
+	/** Returns whether {@link #renewControlValues} should be called. */
+	public boolean isAged() {
+		return this.aged;
+	}
+
+	/** Returns whether a value of this age has to be saved again, so that it stays. */
+	public boolean needsRenewal(Duration age) {
+		return this.retention.needsRenewal(age);
+	}
+
+	/**
+	 * Saves the pause and the schedule again. The schedule comes last, because its age
+	 * shows all instances that this has been done.
+	 * @return completes with {@code false} if another instance has come first
+	 */
+	public CompletableFuture<Boolean> renewControlValues() {
+		return store().locked(this.keys.control(), (leases) -> {
+			Checkpoint schedule = leases.apply(this.keys.controlOfId()).checkpoint(ScheduleRecorder.KEY);
+			return schedule.readAsync()
+				.toCompletableFuture()
+				.thenCompose((saved) -> saved.filter((found) -> needsRenewal(found.age()))
+					.map((found) -> this.pauses.renew(leases)
+						.thenCompose((done) -> schedule.saveAsync(ScheduleRecorder.renewed(found.text()),
+								this.retention.ofRuns()))
+						.thenApply((done) -> true))
+					.orElseGet(() -> CompletableFuture.completedFuture(false)));
+		}).whenComplete((isRenewed, failure) -> this.aged = false);
 	}
 
 	/**

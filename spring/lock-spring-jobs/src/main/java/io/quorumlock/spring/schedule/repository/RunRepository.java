@@ -29,12 +29,15 @@ public final class RunRepository {
 
 	private final JobKeys keys;
 
+	private final JobRetention retention;
+
 	/** Returns the lease with which the values of a key are saved. */
 	private final Function<String, Lease> leases;
 
-	RunRepository(JobStore store, JobKeys keys, Function<String, Lease> leases) {
+	RunRepository(JobStore store, JobKeys keys, JobRetention retention, Function<String, Lease> leases) {
 		this.store = store;
 		this.keys = keys;
+		this.retention = retention;
 		this.leases = leases;
 	}
 
@@ -65,7 +68,7 @@ public final class RunRepository {
 
 	public CompletableFuture<?> save(SavedRun run) {
 		return Futures.all(this.keys.runs(),
-				(key) -> this.leases.apply(key).checkpoint(key).saveAsync(run.text(), SavedRun.RETENTION));
+				(key) -> this.leases.apply(key).checkpoint(key).saveAsync(run.text(), this.retention.ofRuns()));
 	}
 
 	/**
@@ -75,18 +78,22 @@ public final class RunRepository {
 	public CompletableFuture<?> save(RunHistory history) {
 		String text = history.text();
 		return Futures.all(history.isOfNewerVersion() ? List.<String>of() : this.keys.runs(),
-				(key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)).saveAsync(text, SavedRun.RETENTION));
+				(key) -> this.leases.apply(key)
+					.checkpoint(RunHistory.key(key))
+					.saveAsync(text, this.retention.ofRuns()));
 	}
 
 	/**
 	 * Copies the last run and the history to the keys and the nodes that lack them.
+	 * @param renews whether to save them again where they are too, so that their
+	 * retention begins anew
 	 * @return completes with {@code false} if that is not possible now
 	 */
-	public CompletableFuture<Boolean> copyToAllKeys(BooleanSupplier isUnchanged) {
-		List<String> runs = this.keys.runs();
-		return copy(runs, (key) -> this.leases.apply(key).checkpoint(key), LatestValueSelector::latestRun, isUnchanged)
-			.thenCombine(copy(runs, (key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)),
-					LatestValueSelector::latestHistory, isUnchanged), Boolean::logicalAnd);
+	public CompletableFuture<Boolean> copyToAllKeys(boolean renews, BooleanSupplier isUnchanged) {
+		return copy((key) -> this.leases.apply(key).checkpoint(key), LatestValueSelector::latestRun, renews,
+				isUnchanged)
+			.thenCombine(copy((key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)),
+					LatestValueSelector::latestHistory, renews, isUnchanged), Boolean::logicalAnd);
 	}
 
 	/**
@@ -94,13 +101,14 @@ public final class RunRepository {
 	 * has changed since the values were read, because a leader may begin a run under the
 	 * same lease at any time.
 	 */
-	private static CompletableFuture<Boolean> copy(List<String> keys, Function<String, Checkpoint> checkpoints,
-			Function<List<Optional<Checkpoint.Saved>>, Optional<Checkpoint.Saved>> choice,
+	private CompletableFuture<Boolean> copy(Function<String, Checkpoint> checkpoints,
+			Function<List<Optional<Checkpoint.Saved>>, Optional<Checkpoint.Saved>> choice, boolean renews,
 			BooleanSupplier isUnchanged) {
+		List<String> keys = this.keys.runs();
 		return Futures.all(keys, (key) -> checkpoints.apply(key).readAsync()).thenCompose((savedValues) -> {
 			Optional<Checkpoint.Saved> latest = choice.apply(savedValues);
 			List<String> lacking = keys.stream()
-				.filter((key) -> !savedValues.get(keys.indexOf(key))
+				.filter((key) -> (renews && latest.isPresent()) || !savedValues.get(keys.indexOf(key))
 					.map(Checkpoint.Saved::text)
 					.equals(latest.map(Checkpoint.Saved::text)))
 				.toList();
@@ -108,7 +116,7 @@ public final class RunRepository {
 				.all(lacking,
 						(key) -> (checkpoints.apply(key) instanceof QuorumCheckpoint target
 								&& isUnchanged.getAsBoolean())
-										? target.copyAsync(latest.orElseThrow(), SavedRun.RETENTION)
+										? target.copyAsync(latest.orElseThrow(), this.retention.ofRuns())
 											.thenApply((done) -> true)
 										: CompletableFuture.completedFuture(false))
 				.thenApply((copied) -> !copied.contains(false));

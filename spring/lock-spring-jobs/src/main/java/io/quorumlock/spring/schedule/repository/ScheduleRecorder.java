@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map.Entry;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -139,6 +140,7 @@ public final class ScheduleRecorder {
 	private CompletableFuture<ScheduleInForce> change(Function<@Nullable ScheduleInForce, ScheduleInForce> how) {
 		String key = this.repository.keys().controlOfId();
 		return this.repository.store().query(LockName.ofJob(key), KEY).thenCompose((seen) -> {
+			seen.ifPresent((found) -> this.repository.sawSchedule(found.age()));
 			ScheduleInForce wanted = how.apply(log(seen));
 			return isSaved(seen, wanted) ? CompletableFuture.completedFuture(wanted) : this.repository.store()
 				.locked(List.of(key), (leases) -> change(leases.apply(key).checkpoint(KEY), how));
@@ -150,8 +152,18 @@ public final class ScheduleRecorder {
 		return checkpoint.readAsync().toCompletableFuture().thenCompose((saved) -> {
 			ScheduleInForce wanted = how.apply(log(saved));
 			return isSaved(saved, wanted) ? CompletableFuture.completedFuture(wanted)
-					: checkpoint.saveAsync(wanted.text(), SavedRun.RETENTION).thenApply((done) -> wanted);
+					: checkpoint.saveAsync(wanted.text(), this.repository.retention().ofRuns())
+						.thenApply((done) -> wanted);
 		});
+	}
+
+	/**
+	 * Returns the text with which a log is saved again. A log that was restored long ago
+	 * must not look as if the store had just lost its data.
+	 */
+	static String renewed(String text) {
+		ScheduleInForce log = ScheduleInForce.read(text);
+		return (log != null && log.wasRestored()) ? new ScheduleInForce(log.current(), null).text() : text;
 	}
 
 	private static @Nullable ScheduleInForce log(Optional<Checkpoint.Saved> saved) {

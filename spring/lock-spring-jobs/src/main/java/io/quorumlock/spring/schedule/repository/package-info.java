@@ -31,6 +31,10 @@
  * failure.</li>
  * </ul>
  * <p>
+ * A dynamic job has the same values, but all of them are kept for 90 days
+ * ({@code JobRetention}). An instance that finds the schedule ten days old saves them
+ * again.
+ * <p>
  * {@code JobKeys} defines the keys of a job's runs and control locks. {@code PauseValues}
  * and {@code ScheduleRecorder} name their own values. Other packages query the job's
  * {@code JobStateRepository}, or get a {@code RunRepository} from it while they hold the

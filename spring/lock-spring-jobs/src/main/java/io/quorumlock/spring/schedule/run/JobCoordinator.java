@@ -1,8 +1,10 @@
 package io.quorumlock.spring.schedule.run;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -14,6 +16,7 @@ import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.method.job.JobLock;
+import io.quorumlock.spring.method.job.JobRunLocks;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobHelperThreads;
 import io.quorumlock.spring.schedule.polling.JobListener;
@@ -122,6 +125,11 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 		this.startup = action;
 	}
 
+	/** Returns the factory of dynamic jobs that run once for all instances. */
+	public DynamicJob.Factory dynamicJobs(Supplier<JobRunLocks> locks) {
+		return (name, trigger, work) -> new CoordinatedDynamicJob(name, trigger, work, this, locks.get());
+	}
+
 	/** Sets what a stop of the application context has to wait for. */
 	public void delayStopUntil(Supplier<CompletableFuture<?>> delay) {
 		this.stopDelay = delay;
@@ -177,7 +185,13 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 		boolean isSwitchedOff = isComplete && this.decorator.handle(owner.bean(), owner.method()).isEmpty()
 				&& this.reader.isSwitchedOff(owner.method());
 		JobPoller poller = this.registry.follow(owner, isComplete, isSwitchedOff);
-		if (poller == null || !this.ready) {
+		if (poller != null) {
+			scheduleChanged(poller);
+		}
+	}
+
+	void scheduleChanged(JobPoller poller) {
+		if (!this.ready) {
 			return;
 		}
 		if (poller.job().definition().isEnabled()) {
@@ -207,7 +221,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 	 * that they catch up the runs that were missed while the role had no leader.
 	 */
 	public void granted(String role) {
-		for (JobPoller poller : this.registry.enabled()) {
+		for (JobPoller poller : this.registry.enabledMethods()) {
 			if (role.equals(poller.job().declaredLock().role())) {
 				poller.begin();
 				poller.on(PollEvent.ROLE_GRANTED);
@@ -224,7 +238,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 	public @Nullable ScheduledCall claim(JobDefinition job) {
 		TaskCall taskCall = TaskCall.current();
 		JobPoller poller = this.registry.declared(job);
-		if (taskCall == null || poller == null || taskCall.isOneTime()) {
+		if (taskCall == null || poller == null || taskCall.isOneTime() || taskCall.handle().isDynamic()) {
 			return null;
 		}
 		JobDefinition scheduled = poller.job().origin().claim(taskCall.handle());
@@ -250,7 +264,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 				: newCall(poller, poller.job().definition(), null);
 	}
 
-	private ScheduledCall newCall(JobPoller poller, JobDefinition scheduled, @Nullable TaskCall taskCall) {
+	ScheduledCall newCall(JobPoller poller, JobDefinition scheduled, @Nullable TaskCall taskCall) {
 		return new ScheduledCall(this.store, this.time, this.application, poller, scheduled, taskCall);
 	}
 
@@ -260,7 +274,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 	 */
 	public static boolean isInTaskFromCode() {
 		TaskCall taskCall = TaskCall.current();
-		return taskCall != null && taskCall.handle().owner() == null && !taskCall.isOneTime()
+		return taskCall != null && taskCall.handle().isFromCode() && !taskCall.isOneTime()
 				&& LeaseScope.all().isEmpty();
 	}
 
@@ -334,11 +348,18 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 
 	/**
 	 * Reads the status of all jobs from the store. If the store does not answer for a
-	 * job, its last known status is returned.
+	 * job, its last known status is returned. The same applies to dynamic jobs if there
+	 * are many of them.
 	 */
 	public CompletableFuture<List<JobStatus>> readStatus() {
 		List<JobPoller> jobs = this.registry.enabled();
-		return this.store.get().together(() -> Futures.all(jobs, JobPoller::readStatus));
+		Map<JobPoller, JobStatus> known = new HashMap<>();
+		if (this.registry.hasManyDynamicJobs()) {
+			jobs.stream().filter((job) -> job.job().isDynamic()).forEach((job) -> known.put(job, job.status()));
+		}
+		return this.store.get()
+			.together(() -> Futures.all(jobs, (job) -> known.containsKey(job)
+					? CompletableFuture.completedFuture(known.get(job)) : job.readStatus()));
 	}
 
 	public CompletableFuture<JobStatus> readStatus(String name) {

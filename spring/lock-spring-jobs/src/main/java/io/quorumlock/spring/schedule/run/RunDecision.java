@@ -86,10 +86,10 @@ public final class RunDecision {
 		if (this.job.recordFailure()) {
 			logger.atWarn()
 				.addKeyValue("job", this.job.name())
-				.log("Scheduled method {} does not run on this instance, as its last run was saved by a newer "
+				.log("{} does not run on this instance, as its last run was saved by a newer "
 						+ "version (format {}). Update this instance. If no instance of that version is left, run "
 						+ "the method once by hand, with the endpoint 'lockjobs'. For that, expose the endpoint, and "
-						+ "set management.endpoint.lockjobs.access=unrestricted", this.job.name(), newer.getAsInt());
+						+ "set management.endpoint.lockjobs.access=unrestricted", this.job.subject(), newer.getAsInt());
 		}
 		return null;
 	}
@@ -145,8 +145,8 @@ public final class RunDecision {
 		if (unfinished != null && this.reason != TaskCallReason.OPERATOR && timing.job().onMissed() == OnMissed.RUN) {
 			logger.atInfo()
 				.addKeyValue("job", this.job.name())
-				.log("Scheduled method {} runs again, because its run for {} on instance '{}' was cut short",
-						this.job.name(), local(unfinished.dueAt()), unfinished.instance());
+				.log("{} runs again, because its run for {} on instance '{}' was cut short", this.job.subject(),
+						local(unfinished.dueAt()), unfinished.instance());
 		}
 		else if (this.reason == TaskCallReason.CATCH_UP) {
 			logIfMissed(due.run(), timing);
@@ -161,11 +161,11 @@ public final class RunDecision {
 		List<Schedule> schedules = timing.job().schedules();
 		boolean isPoll = schedules.stream().anyMatch((schedule) -> schedule.isPoll(run.dueAt()));
 		// Spring calls a method with a rate or a delay after each start in any case
-		boolean canSkip = !this.job.declaredLock().hasRounds() && schedules.stream().noneMatch(Schedule::isRelative);
+		boolean canSkip = !this.job.declaredLock().hasRounds() && !this.job.isDynamic()
+				&& schedules.stream().noneMatch(Schedule::isRelative);
 		logger.atLevel(isPoll ? Level.DEBUG : Level.INFO)
 			.addKeyValue("job", this.job.name())
-			.log("Scheduled method {} was due at {} and no instance ran it, so it runs now{}{}", this.job.name(),
-					local(run.dueAt()),
+			.log("{} was due at {} and no instance ran it, so it runs now{}{}", this.job.subject(), local(run.dueAt()),
 					run.missedSince()
 						.map((since) -> ". This run also catches up the missed runs since " + local(since))
 						.orElse(""),
@@ -184,15 +184,14 @@ public final class RunDecision {
 		if (this.reason == TaskCallReason.OPERATOR) {
 			logger.atInfo()
 				.addKeyValue("job", this.job.name())
-				.log("Scheduled method {} does not run now: {}", this.job.name(), refusal.getMessage());
+				.log("{} does not run now: {}", this.job.subject(), refusal.getMessage());
 			return;
 		}
 		SkipLog.skipped(this.job, String.valueOf(refusal.getMessage()));
 		if (needsAttention(refusal) && this.job.recordFailure()) {
 			logger.atWarn()
 				.addKeyValue("job", this.job.name())
-				.log("Scheduled method {} waits until an instance can run it: {}", this.job.name(),
-						refusal.getMessage());
+				.log("{} waits until an instance can run it: {}", this.job.subject(), refusal.getMessage());
 		}
 		if (refusal instanceof LockNotAcquiredException taken
 				&& taken.getHolder().filter(this::isOtherRunner).isPresent()) {
@@ -209,7 +208,7 @@ public final class RunDecision {
 	 */
 	private boolean needsAttention(LockException refusal) {
 		if (refusal instanceof QuorumUnavailableException && this.job.definition().onMissed() == OnMissed.RUN) {
-			Duration overdue = this.poller.status().overdue();
+			Duration overdue = this.poller.assembler().overdue();
 			return overdue != null && overdue.compareTo(LONG_DELAY) > 0;
 		}
 		return !(refusal instanceof LockNotAcquiredException);

@@ -221,8 +221,8 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		if (failure != null && isLogged) {
 			logger.atWarn()
 				.addKeyValue("job", job.name())
-				.log("Scheduled method {} has run, but that could not be saved, so another instance may repeat it: "
-						+ "{}. Check the store, and make the job safe to repeat", job.name(),
+				.log("{} has run, but that could not be saved, so another instance may repeat it: "
+						+ "{}. Check the store, and make the job safe to repeat", job.subject(),
 						NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
 		}
 		return isLogged;

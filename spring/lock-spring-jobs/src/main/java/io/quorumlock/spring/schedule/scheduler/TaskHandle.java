@@ -20,8 +20,8 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * One schedule of a task: one {@code @Scheduled} annotation, or one task that was
- * registered in code. Thread-safe.
+ * One schedule of a task: one {@code @Scheduled} annotation, one task that was registered
+ * in code, or the trigger of a dynamic job. Thread-safe.
  */
 public final class TaskHandle {
 
@@ -57,9 +57,21 @@ public final class TaskHandle {
 		this.beginning = beginning;
 	}
 
-	/** Returns the method of the task, or {@code null} if it was registered in code. */
+	/**
+	 * Returns the method of the task, or {@code null} if no annotation has declared it.
+	 */
 	public @Nullable TaskOwner owner() {
 		return this.owner;
+	}
+
+	/** Returns whether this is the task of a dynamic job. */
+	public boolean isDynamic() {
+		return this.task instanceof DynamicTask;
+	}
+
+	/** Returns whether a {@code SchedulingConfigurer} has registered the task. */
+	public boolean isFromCode() {
+		return this.owner == null && !isDynamic();
 	}
 
 	public TaskTiming timing() {
@@ -171,6 +183,11 @@ public final class TaskHandle {
 			return next;
 		}
 		return Objects.requireNonNullElse(this.plannedBefore, now);
+	}
+
+	@Override
+	public String toString() {
+		return this.task.toString();
 	}
 
 	/** Work that goes to the same scheduler as a task, and is described like it. */

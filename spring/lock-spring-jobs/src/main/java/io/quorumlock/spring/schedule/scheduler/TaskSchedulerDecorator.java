@@ -18,13 +18,11 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.boot.BootVersion;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
-import org.springframework.scheduling.annotation.SchedulingConfigurer;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /**
@@ -33,8 +31,6 @@ import org.springframework.scheduling.config.ScheduledTaskRegistrar;
  * the same scheduler. No bean is replaced. Thread-safe.
  */
 public final class TaskSchedulerDecorator {
-
-	private static final String CONFIGURER = "lockSchedulingConfigurer";
 
 	private final ConfigurableListableBeanFactory beans;
 
@@ -47,20 +43,16 @@ public final class TaskSchedulerDecorator {
 
 	private final List<TaskListener> taskListeners = new CopyOnWriteArrayList<>();
 
+	private final List<Consumer<TaskScheduler>> schedulerListeners = new CopyOnWriteArrayList<>();
+
 	public TaskSchedulerDecorator(ConfigurableListableBeanFactory beans, TaskOwners owners) {
 		this.beans = beans;
 		this.owners = owners;
 	}
 
-	/**
-	 * Registers the configurer that wraps the scheduler, once all singletons exist.
-	 * Spring applies unordered configurers in the order of their registration, so
-	 * registering it this late keeps other configurers from replacing the scheduler
-	 * afterwards.
-	 */
+	/** Registers the configurer that wraps the scheduler, once all singletons exist. */
 	public void install() {
-		if (BootVersion.isScheduling(this.beans)) {
-			this.beans.registerSingleton(CONFIGURER, (SchedulingConfigurer) this::wrap);
+		if (LastConfigurer.register(this.beans, this::wrap)) {
 			this.owners.onCreated((owner) -> tasksChanged(owner, true));
 		}
 	}
@@ -68,8 +60,17 @@ public final class TaskSchedulerDecorator {
 	private void wrap(ScheduledTaskRegistrar registrar) {
 		TaskScheduler scheduler = registrar.getScheduler();
 		if (scheduler != null) {
-			registrar.setTaskScheduler(new MarkingScheduler(scheduler));
+			TaskScheduler marking = new MarkingScheduler(scheduler);
+			registrar.setTaskScheduler(marking);
+			this.schedulerListeners.forEach((listener) -> listener.accept(marking));
 		}
+	}
+
+	/**
+	 * Gives a listener the wrapped scheduler, when Spring begins to schedule its tasks.
+	 */
+	public void onScheduler(Consumer<TaskScheduler> listener) {
+		this.schedulerListeners.add(listener);
 	}
 
 	/** Calls a listener on the scheduler's thread, before each call of any task. */
@@ -120,10 +121,10 @@ public final class TaskSchedulerDecorator {
 	}
 
 	/**
-	 * Returns a task handle that calls a method on an executor, for a method that Spring
-	 * does not schedule.
+	 * Returns a task handle that calls a task on an executor, for a job that Spring does
+	 * not schedule.
 	 */
-	public TaskHandle withoutScheduler(TaskOwner owner, Runnable task, Executor executor) {
+	public TaskHandle withoutScheduler(@Nullable TaskOwner owner, Runnable task, Executor executor) {
 		return new TaskHandle(task, owner,
 				new TaskTiming(TaskTiming.Kind.TRIGGER, Duration.ZERO, Instant.EPOCH, null, Clock.systemUTC()),
 				executor, () -> (work) -> work, this::begin);
@@ -170,7 +171,7 @@ public final class TaskSchedulerDecorator {
 			// Only a task that was registered in code needs to learn its times from the
 			// trigger. Other triggers stay unwrapped, because some schedulers look at
 			// their type
-			Trigger recording = (handle.owner() != null) ? trigger
+			Trigger recording = !handle.isFromCode() ? trigger
 					: (context) -> handle.plan(trigger.nextExecution(context));
 			ScheduledFuture<?> future = this.target.schedule(handle.tick(), recording);
 			handle.scheduledAs(future);
@@ -220,9 +221,13 @@ public final class TaskSchedulerDecorator {
 
 		private TaskHandle handle(Runnable task, TaskTiming timing) {
 			TaskSchedulerDecorator decorator = TaskSchedulerDecorator.this;
-			TaskHandle handle = new TaskHandle(task, decorator.owners.of(task), timing, this::runOnce,
+			TaskOwner owner = (task instanceof DynamicTask) ? null : decorator.owners.of(task);
+			TaskHandle handle = new TaskHandle(task, owner, timing, this::runOnce,
 					() -> WorkDecorators.of(this.actual.of(task), decorator.beans), decorator::begin);
 			keep(handle);
+			if (task instanceof DynamicTask dynamic) {
+				dynamic.scheduledWith(handle);
+			}
 			return handle;
 		}
 

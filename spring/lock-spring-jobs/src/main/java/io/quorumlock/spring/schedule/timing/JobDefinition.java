@@ -9,15 +9,17 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.JobName;
+import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A scheduled method that runs once for all instances.
+ * A scheduled method or a dynamic job, which runs once for all instances.
  *
  * @param method the names of the class and the method, with a replacement for each
- * character that the store does not allow
- * @param explicitName the value of {@link JobName}, or {@code null} if there is none
+ * character that the store does not allow, or the id of a dynamic job
+ * @param explicitName the value of {@link JobName} or the name of a dynamic job, or
+ * {@code null} if there is none
  * @param schedules the repeating schedules. The list is empty if the cron is disabled
  * @param onMissed what to do if no instance has run the method at a scheduled time
  */

@@ -1,8 +1,10 @@
 package io.quorumlock.spring.schedule.timing;
 
+import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;
 
+import io.quorumlock.spring.schedule.scheduler.JobTrigger;
 import io.quorumlock.spring.schedule.scheduler.SchedulerFields;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.scheduler.TaskTiming;
@@ -22,7 +24,20 @@ public final class TaskSchedules {
 	 * advance.
 	 */
 	public static @Nullable Schedule of(TaskHandle handle) {
-		TaskTiming timing = handle.timing();
+		return of(handle.timing());
+	}
+
+	/** Returns the schedule of a dynamic job, until a scheduler has its task. */
+	public static Schedule of(JobTrigger trigger) {
+		Schedule schedule = of(trigger.timing(Clock.systemDefaultZone()));
+		if (schedule == null) {
+			throw new IllegalStateException("The time zone of a CronTrigger cannot be read in this version of Spring, "
+					+ "so a job could run at wrong times. Update the lock library, or pass a PeriodicTrigger");
+		}
+		return schedule;
+	}
+
+	private static @Nullable Schedule of(TaskTiming timing) {
 		return switch (timing.kind()) {
 			case FIXED_RATE -> new Schedule.Rate(timing.period());
 			case FIXED_DELAY -> new Schedule.Delay(timing.period());

@@ -3,6 +3,7 @@ package io.quorumlock.spring.lock.advice;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -24,7 +25,9 @@ import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.ReturnStyle;
+import io.quorumlock.spring.method.job.JobRunLocks;
 import io.quorumlock.spring.method.job.NoJobs;
+import io.quorumlock.spring.method.job.RunLeaseSources;
 import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.template.LockTemplate;
 import io.quorumlock.time.Ticker;
@@ -37,11 +40,12 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * The {@link LockTemplate} of an application whose locks are switched on. It describes a
  * request as the {@link LockDefinition} of an annotation, and leaves all further steps to
- * the code of the annotation. It looks up its collaborators at the first call, so a
- * template that nobody uses needs no lock manager. Thread-safe.
+ * the code of the annotation. The tasks of {@code Jobs.schedule} take the same way. It
+ * looks up its collaborators at the first call, so a template that nobody uses needs no
+ * lock manager. Thread-safe.
  */
 @SuppressWarnings("overloads")
-public final class DefaultLockTemplate implements LockTemplate {
+public final class DefaultLockTemplate implements LockTemplate, JobRunLocks {
 
 	/** A skipped call of this style returns an empty {@link Optional}. */
 	private static final CallStyle STYLE = new CallStyle(ReturnStyle.DIRECT, Optional.class, OnLeaseLost.CONTINUE,
@@ -104,15 +108,41 @@ public final class DefaultLockTemplate implements LockTemplate {
 	private <T extends @Nullable Object, E extends Exception> T acquireAndRun(LeaseRequest request,
 			OnContention onContention, LockedAction<T, E> block) throws E {
 		Assert.notNull(request, "'request' must not be null");
+		CallLeaseSource source = this.sources.source(definition(request, onContention), request.lock());
+		return (source != null) ? call(source, block) : block.run(LeaseScope.unlocked());
+	}
+
+	@Override
+	public void check(LockName lock) {
+		definition(LeaseRequest.of(lock), OnContention.THROW);
+	}
+
+	@Override
+	public void runJob(LockName lock, BiFunction<CallLeaseSource, RunLeaseSources, CallLeaseSource> source,
+			Runnable task) {
+		CallLeaseSource ofRun = this.sources.sourceOfRun(definition(LeaseRequest.of(lock), OnContention.THROW), lock,
+				source);
+		if (ofRun == null) {
+			task.run();
+			return;
+		}
+		try {
+			BlockingCall.run(this.transaction.get(), this.observations.get(), ofRun, new JobTask(task, lock));
+		}
+		catch (Throwable ex) {
+			throw DefaultLockTemplate.<RuntimeException>rethrow(ex);
+		}
+	}
+
+	private LockDefinition definition(LeaseRequest request, OnContention onContention) {
 		LockName lock = request.lock();
 		LockTimes times = this.overrides.apply(lock.name())
 			.or(new LockTimes(request.leaseTime(), request.waitTime(), request.maxHold(), request.minHold(),
 					request.retain()));
 		this.policy.require(lock.name(), Objects.requireNonNullElse(times.leaseTime(), Duration.ZERO),
 				Objects.requireNonNullElse(times.waitTime(), Duration.ZERO));
-		CallLeaseSource source = this.sources.source(new LockDefinition(lock.name(), lock.scope(), null, times,
-				request.permits(), request.access(), onContention, OnUnavailable.THROW, STYLE, null), lock);
-		return (source != null) ? call(source, block) : block.run(LeaseScope.unlocked());
+		return new LockDefinition(lock.name(), lock.scope(), null, times, request.permits(), request.access(),
+				onContention, OnUnavailable.THROW, STYLE, null);
 	}
 
 	// The result and the checked exception are those of the block
@@ -145,6 +175,21 @@ public final class DefaultLockTemplate implements LockTemplate {
 		public String describe() {
 			String place = CodePlace.ofCallTo(DefaultLockTemplate.class);
 			return (place != null) ? "The locked block " + place : "A block under lock '" + this.lock.name() + "'";
+		}
+
+	}
+
+	private record JobTask(Runnable task, LockName lock) implements LockedWork {
+
+		@Override
+		public @Nullable Object proceed(Lease lease) {
+			this.task.run();
+			return null;
+		}
+
+		@Override
+		public String describe() {
+			return "The task of job '" + this.lock.name() + "'";
 		}
 
 	}

@@ -200,11 +200,12 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 					.log("lock.locks.{} has no effect, because it matches several locks: {}. Set the property in a "
 							+ "configuration file, with the exact name of the lock", key, fitting);
 			}
-			// The properties may be meant for the template or for the items of a job.
+			// The properties may be meant for the template, a dynamic job or the items of
+			// a job.
 			// If the policy requires declared names, they may also declare a name for
 			// calls of the lock manager
 			else if (this.policy.declared() == null && !(this.coordinatesJobs && this.reader.jobs().mayHaveItems())
-					&& !this.manager.isUsedByTemplate()) {
+					&& !this.manager.isUsedInCode()) {
 				logger.atWarn()
 					.addKeyValue("lock", key)
 					.log("lock.locks.{} is configured, but no @DistributedLock has that name. Known names: {}. Use "
@@ -232,8 +233,11 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 
 		boolean fencesTransactions();
 
-		/** Returns whether the application may take locks with the template. */
-		boolean isUsedByTemplate();
+		/**
+		 * Returns whether the application may name locks through the template or the
+		 * jobs.
+		 */
+		boolean isUsedInCode();
 
 		/** Makes the lock manager refuse requests of the other kind for a name. */
 		void declare(String name, LockAccess access);

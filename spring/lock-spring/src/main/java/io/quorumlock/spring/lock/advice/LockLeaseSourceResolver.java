@@ -2,6 +2,7 @@ package io.quorumlock.spring.lock.advice;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 import io.quorumlock.LeaseRequest;
@@ -97,6 +98,15 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 	@Nullable CallLeaseSource source(LockDefinition definition, LockName lock) {
 		return (this.observed != null) ? observed(definition, () -> new CallKeys(lock, List.of()), this.observed.get())
 				: new LockLeaseSource(this.locks.get(), definition.request(lock), List.of(), definition, null);
+	}
+
+	/** Returns the source for a run of a job that has no annotation. */
+	@Nullable CallLeaseSource sourceOfRun(LockDefinition definition, LockName lock,
+			BiFunction<CallLeaseSource, RunLeaseSources, CallLeaseSource> job) {
+		CallLeaseSource locked = source(definition, lock);
+		return (locked == null || this.observed != null) ? locked
+				: job.apply(locked, (waitTime) -> new LockLeaseSource(this.locks.get(),
+						LockDefinition.scheduled(definition.request(lock), waitTime), List.of(), definition, null));
 	}
 
 	/** Returns the {@linkplain CallLeaseSource#origin() origin} of all sources. */

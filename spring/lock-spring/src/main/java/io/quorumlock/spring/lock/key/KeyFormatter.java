@@ -73,16 +73,25 @@ public final class KeyFormatter {
 
 	/** Returns the key for an item of {@code Jobs.forEach}. */
 	public static String ofItem(@Nullable Object item) {
-		String array = ArrayKeys.keyOf(item);
+		return of(item, "An item", "pass the ids of the items");
+	}
+
+	/** Returns the key for a job of {@code Jobs.schedule}. */
+	public static String ofJobKey(@Nullable Object key) {
+		return of(key, "The key of a job", "pass an id");
+	}
+
+	private static String of(@Nullable Object value, String subject, String remedy) {
+		String array = ArrayKeys.keyOf(value);
 		if (array != null) {
 			return array;
 		}
-		if (item == null || !overrides(item.getClass(), "toString")) {
-			throw new IllegalArgumentException("An item is " + ((item != null)
-					? "of type " + item.getClass().getSimpleName() + ", which does not override toString()" : "null")
-					+ ": pass the ids of the items");
+		if (value == null || !overrides(value.getClass(), "toString")) {
+			throw new IllegalArgumentException(subject + " is " + ((value != null)
+					? "of type " + value.getClass().getSimpleName() + ", which does not override toString()" : "null")
+					+ ": " + remedy);
 		}
-		return canonical(item.toString(), () -> List.of(item));
+		return canonical(value.toString(), () -> List.of(value));
 	}
 
 	/**
