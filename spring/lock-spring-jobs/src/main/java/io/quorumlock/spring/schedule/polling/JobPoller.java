@@ -112,6 +112,11 @@ public final class JobPoller {
 		this.rounds = joined;
 	}
 
+	/** Returns whether the last query has found a run on another instance that lives. */
+	public boolean isRunningElsewhere() {
+		return this.stateReader.isRunningElsewhere();
+	}
+
 	boolean hasBegun() {
 		return this.timer.isStarted();
 	}
@@ -147,6 +152,13 @@ public final class JobPoller {
 	 */
 	public CompletableFuture<JobStatus> readStatus() {
 		return this.stateReader.refresh().handle((done, failure) -> status());
+	}
+
+	/**
+	 * Brings the job's state up to date, and completes with whether that has succeeded.
+	 */
+	public CompletableFuture<Boolean> readState() {
+		return this.stateReader.refresh().handle((done, failure) -> failure == null && this.store.get().canBeQueried());
 	}
 
 	/** Starts polling, unless it has been started before. */

@@ -330,7 +330,7 @@ public final class JobState {
 	/** Returns the timing for the schedules of one call. */
 	public JobTiming timing(JobDefinition scheduled, JobView seen) {
 		Instant since = this.origin.inForceSince(seen.last());
-		return new JobTiming(scheduled, runKind(), seen, since, now());
+		return new JobTiming(scheduled, runKind(), scheduled.runsThatCount(seen), since, now());
 	}
 
 	private record HeldView(JobView view, FencingToken token, long seenAt) {

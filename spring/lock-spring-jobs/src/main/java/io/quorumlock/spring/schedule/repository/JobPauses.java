@@ -58,6 +58,11 @@ public final class JobPauses {
 		return (command != null) ? command.pauseAt(this.repository.now()) : null;
 	}
 
+	/** Returns whether the job was last seen paused or resumed after a time. */
+	public synchronized boolean hasChangedSince(Instant time) {
+		return this.current != null && this.current.order() >= time.toEpochMilli();
+	}
+
 	/** Reads the pause from the store, and completes with whether the job is paused. */
 	public CompletableFuture<Boolean> refresh() {
 		return PauseValues

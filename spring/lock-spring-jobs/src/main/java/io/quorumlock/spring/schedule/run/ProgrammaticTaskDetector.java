@@ -7,10 +7,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.OnContention;
+import io.quorumlock.log.WarnOnce;
+import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobPoller;
@@ -33,7 +38,7 @@ import org.springframework.aop.support.AopUtils;
  * Turns a locked method into a job when it is called by a task that was registered in
  * code, for example with {@code addCronTask}. The method then runs on one instance for
  * each tick. It is never caught up, because an extra call would also repeat whatever else
- * the task does. Thread-safe.
+ * the task does. If several tasks call the method, each has its own runs. Thread-safe.
  */
 final class ProgrammaticTaskDetector {
 
@@ -51,6 +56,14 @@ final class ProgrammaticTaskDetector {
 
 	/** The tasks that have called each method. */
 	private final Map<String, List<Caller>> callers = new HashMap<>();
+
+	/**
+	 * The handlers of each task, by method. The keys are weak, because tasks are
+	 * cancelled.
+	 */
+	private final Map<TaskHandle, Map<String, SkippedTickHandler>> handlers = new WeakHashMap<>();
+
+	private final WarnOnce lostTicks = new WarnOnce(logger);
 
 	/** The methods that cannot be jobs, and therefore run on every instance. */
 	private final Set<String> everywhere = ConcurrentHashMap.newKeySet();
@@ -85,8 +98,31 @@ final class ProgrammaticTaskDetector {
 		JobPoller poller = this.registry.addFromCode(job, lock);
 		poller.job().origin().calledFrom(taskCall.handle());
 		Steps steps = taskCall.attachment(this, Steps.class, () -> new Steps(new ArrayList<>()));
-		return taskCall.attachment(poller, ScheduledCall.class,
-				() -> steps.add(new ScheduledCall(this.store, this.time, this.application, poller, job, taskCall)));
+		return taskCall.attachment(poller, ScheduledCall.class, () -> {
+			TaskHandle handle = taskCall.handle();
+			JobDefinition ofTask = (schedule instanceof Schedule.Tick tick && hasSeveralCallers(job))
+					? job.with(List.of(TaskSchedules.amongOthers(tick, handle))) : job;
+			ScheduledCall scheduled = new ScheduledCall(this.store, this.time, this.application, poller, ofTask,
+					taskCall);
+			scheduled.onSkip(handler(handle, poller, call.targetClass(), method));
+			return steps.add(scheduled);
+		});
+	}
+
+	private synchronized boolean hasSeveralCallers(JobDefinition job) {
+		return this.callers.getOrDefault(job.method(), List.of()).size() > 1;
+	}
+
+	private synchronized SkippedTickHandler handler(TaskHandle handle, JobPoller poller, Class<?> type, Method method) {
+		return this.handlers.computeIfAbsent(handle, (first) -> new HashMap<>())
+			.compute(poller.job().name(), (name, known) -> {
+				if (known != null && known.isFor(poller)) {
+					return known;
+				}
+				DistributedLock lock = AnnotationLookup.find(DistributedLock.class, type, method);
+				boolean maySkip = lock != null && lock.onContention() == OnContention.SKIP;
+				return new SkippedTickHandler(poller, this.time, this.application, maySkip ? null : this.lostTicks);
+			});
 	}
 
 	/**
@@ -113,8 +149,8 @@ final class ProgrammaticTaskDetector {
 		logger.atWarn()
 			.addKeyValue("job", job.name())
 			.log("A task that was registered in code calls {}, which therefore runs on every instance, one after the "
-					+ "other. To run it once for each tick, let a single task call a void method of a singleton that "
-					+ "has @DistributedLock, and no parameters, key or permits", job.method());
+					+ "other. To run it once for each scheduled time, pass the task to Jobs.schedule() instead, with a "
+					+ "key for each tenant or other piece of work", job.method());
 	}
 
 	/** The latest call of a method by one task. */

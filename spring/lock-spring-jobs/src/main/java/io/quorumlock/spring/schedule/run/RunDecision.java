@@ -60,6 +60,8 @@ public final class RunDecision {
 	/** The answers to {@link #askAhead}, if that was called. */
 	private volatile @Nullable CompletableFuture<Obstacles> obstacles;
 
+	private volatile boolean postponed;
+
 	public RunDecision(Supplier<JobStore> store, JobPoller poller, TaskCallReason reason) {
 		this.store = store;
 		this.poller = poller;
@@ -110,12 +112,18 @@ public final class RunDecision {
 			this.poller.on(PollEvent.CALL_DECIDED);
 			return true;
 		}
-		if (found.isRecovering() || this.store.get().grantsShortLeases()) {
+		this.postponed = found.isRecovering() || this.store.get().grantsShortLeases();
+		if (this.postponed) {
 			SkipLog.skipped(this.job, "the store or this instance has just started, so the run is postponed");
 			this.poller.on(PollEvent.CALL_REFUSED);
 			return true;
 		}
 		return false;
+	}
+
+	/** Returns whether the job was last held back because something has just started. */
+	boolean isPostponed() {
+		return this.postponed;
 	}
 
 	/**

@@ -75,6 +75,8 @@ public final class ScheduledCall {
 	/** Where the outcome goes, if an operator has asked for the run. */
 	private final @Nullable RunResult result;
 
+	private volatile @Nullable SkippedTickHandler skipHandler;
+
 	private volatile boolean attempted;
 
 	private volatile @Nullable ScheduledLease lease;
@@ -126,6 +128,11 @@ public final class ScheduledCall {
 		return this.attempted && this.lease == null;
 	}
 
+	/** Sets who sees to a skipped tick, if the poller must not repeat the call. */
+	void onSkip(SkippedTickHandler handler) {
+		this.skipHandler = handler;
+	}
+
 	/** Skips the method without asking the store. */
 	void skip() {
 		this.attempted = true;
@@ -148,6 +155,14 @@ public final class ScheduledCall {
 		}
 		this.job.runsUnder(lock);
 		this.poller.begin();
+		ScheduledLease started = attempt(source, failed);
+		SkippedTickHandler handler = this.skipHandler;
+		return (started == null && failed == null && handler != null && this.reason == TaskCallReason.TICK)
+				? handler.afterSkip(this.scheduled, this.decision, () -> attempt(source, null)) : started;
+	}
+
+	private @Nullable ScheduledLease attempt(Supplier<? extends @Nullable Lease> source,
+			@Nullable ScheduledLease failed) {
 		if (!this.poller.operator().begin(this.reason, this.result)) {
 			SkipLog.skipped(this.job, "it is still running on this instance");
 			return null;

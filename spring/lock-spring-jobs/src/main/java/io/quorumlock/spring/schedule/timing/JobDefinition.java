@@ -52,6 +52,11 @@ public record JobDefinition(String method, @Nullable String explicitName, List<S
 			.orElse(SavedRun.RETENTION);
 	}
 
+	/** Returns the runs that may cover the times of the schedules. */
+	public JobView runsThatCount(JobView view) {
+		return (this.schedules.size() == 1) ? this.schedules.get(0).runsThatCount(view) : view;
+	}
+
 	public JobDefinition with(List<Schedule> others) {
 		return new JobDefinition(this.method, this.explicitName, others, this.onMissed);
 	}

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
+import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,11 @@ public sealed interface Schedule {
 	 */
 	default @Nullable Instant withoutRepeats(Instant time, SavedRun last, Instant now) {
 		return time;
+	}
+
+	/** Returns the runs that may cover the times of this schedule. */
+	default JobView runsThatCount(JobView view) {
+		return view;
 	}
 
 	/** Returns whether the next scheduled time follows soon after the given one. */
@@ -344,11 +350,19 @@ public sealed interface Schedule {
 	/**
 	 * The schedule of a task that was registered in code with a trigger. It consists of
 	 * the one time for which the trigger has just fired.
+	 *
+	 * @param own the runs that belong to this task if other tasks call the method too, or
+	 * {@code null} if all runs do
 	 */
-	record Tick(Instant at) implements Schedule {
+	record Tick(Instant at, @Nullable RunsOfTask own) implements Schedule {
 
 		public Tick {
 			at = at.truncatedTo(ChronoUnit.MILLIS);
+		}
+
+		@Override
+		public JobView runsThatCount(JobView view) {
+			return (this.own != null) ? this.own.in(view, this.at) : view;
 		}
 
 		@Override

@@ -52,7 +52,12 @@ public final class TaskSchedules {
 	 */
 	public static Schedule ofCall(TaskHandle handle, Instant now) {
 		Schedule periodic = (handle.timing().trigger() == null) ? of(handle) : null;
-		return (periodic != null) ? periodic : new Schedule.Tick(handle.firedAt(now));
+		return (periodic != null) ? periodic : new Schedule.Tick(handle.firedAt(now), null);
+	}
+
+	/** Returns a tick that only the runs of its own task can cover. */
+	public static Schedule.Tick amongOthers(Schedule.Tick tick, TaskHandle handle) {
+		return new Schedule.Tick(tick.at(), new RunsOfTask((of(handle) instanceof Schedule.Cron cron) ? cron : null));
 	}
 
 	private static @Nullable Schedule cron(CronTrigger trigger, ZoneId zoneOfClock) {
