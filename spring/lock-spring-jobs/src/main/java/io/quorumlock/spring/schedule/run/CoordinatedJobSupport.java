@@ -31,6 +31,8 @@ public final class CoordinatedJobSupport implements JobSupport {
 
 	private final Supplier<JobCoordinator> coordinator;
 
+	private final UnseenTaskWarning unseenTasks = new UnseenTaskWarning();
+
 	public CoordinatedJobSupport(JobDefinitionReader reader, Supplier<JobCoordinator> coordinator) {
 		this.reader = reader;
 		this.coordinator = SingletonSupplier.of(coordinator);
@@ -62,6 +64,11 @@ public final class CoordinatedJobSupport implements JobSupport {
 	public CallLeaseSource sourceInTaskFromCode(MethodCall call, @Nullable LockName lock, CallLeaseSource unscheduled,
 			RunLeaseSources scheduled) {
 		return JobLeaseSource.of(this.coordinator.get().claimFromCode(call, lock), unscheduled, scheduled);
+	}
+
+	@Override
+	public void checkSkippingCall(MethodCall call) {
+		this.unseenTasks.check(call);
 	}
 
 	@Override

@@ -53,6 +53,11 @@ record LockDefinition(String name, LockScope scope, @Nullable KeyExpression key,
 		return this.permits == 1 && !isReadWrite();
 	}
 
+	/** Returns whether a call is skipped during another call, but not right after it. */
+	boolean skipsOnlyOverlaps() {
+		return this.onContention == OnContention.SKIP && this.times.minHold() == null && suitsJob();
+	}
+
 	JobLock jobLock() {
 		return JobLock.of(LockName.of(this.name).in(this.scope), this.key != null);
 	}

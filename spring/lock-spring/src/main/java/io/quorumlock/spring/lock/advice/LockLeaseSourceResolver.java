@@ -85,6 +85,9 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 		boolean isFromCode = this.jobs.isInTaskFromCode();
 		boolean isJob = job != null && (!isFromCode || job.hasOwnSchedule());
 		if (!isJob && !isFromCode) {
+			if (definition.skipsOnlyOverlaps()) {
+				this.jobs.checkSkippingCall(call);
+			}
 			return locked;
 		}
 		RunLeaseSources once = (waitTime) -> new LockLeaseSource(this.locks.get(),

@@ -48,6 +48,12 @@ public interface JobSupport {
 	CallLeaseSource sourceInTaskFromCode(MethodCall call, @Nullable LockName lock, CallLeaseSource unscheduled,
 			RunLeaseSources scheduled);
 
+	/**
+	 * Checks a call that is no run of a job, and that is skipped if its lock is taken.
+	 * The application may take that for a way to run a task on one instance.
+	 */
+	void checkSkippingCall(MethodCall call);
+
 	/** Tells the jobs of a role that this instance has become its leader. */
 	void granted(String role);
 

@@ -44,6 +44,10 @@ public final class NoJobs implements JobSupport {
 	}
 
 	@Override
+	public void checkSkippingCall(MethodCall call) {
+	}
+
+	@Override
 	public void granted(String role) {
 	}
 
