@@ -54,9 +54,13 @@ final class MetersPage {
 			instances. A round of `forEach` counts as one run. xref:operations.adoc#job-states[Operations] explains when
 			a job is overdue.
 
+			The jobs of xref:jobs.adoc#schedule[`Jobs.schedule`] that have the same name share their meters, because a key
+			is never a tag. Each gauge has the highest value among these jobs.
+
 			%s
 			Collecting the metrics causes no call to the store, because each instance refreshes what it knows about a
-			job at least every 15 seconds. A job that you register in code gets its meters at its first call.
+			job at least every 15 seconds, unless it has xref:jobs.adoc#many[hundreds of jobs]. A job that a
+			`SchedulingConfigurer` registers gets its meters at its first call.
 
 			NOTE: Prometheus renames the tag `job` to `exported_job`, because it has a label `job` of its own.
 
