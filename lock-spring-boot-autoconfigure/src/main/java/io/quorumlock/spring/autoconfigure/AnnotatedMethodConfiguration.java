@@ -129,7 +129,7 @@ class AnnotatedMethodConfiguration {
 	private static LockLeaseSourceResolver lockSources(ObjectProvider<LockManager> locks,
 			ObjectProvider<WouldHaveBlockedReporter> reports, JobSupport jobs, Environment environment) {
 		return new LockLeaseSourceResolver(locks::getObject, isObserving(environment) ? reports::getObject : null, jobs,
-				takesFormerArrayKeys(environment));
+				Binder.get(environment).bind("lock.former-array-keys", Boolean.class).orElse(null));
 	}
 
 	// This advice runs inside the lock's advice, to see the method's own lock
@@ -278,11 +278,6 @@ class AnnotatedMethodConfiguration {
 	private static int order(Environment environment) {
 		Integer order = Binder.get(environment).bind("lock.advisor-order", Integer.class).orElse(null);
 		return (order != null) ? order : LockProperties.DEFAULT_ADVISOR_ORDER;
-	}
-
-	private static boolean takesFormerArrayKeys(Environment environment) {
-		return !Boolean.FALSE
-			.equals(Binder.get(environment).bind("lock.former-array-keys", Boolean.class).orElse(null));
 	}
 
 	// Reads the environment, because the advisor is created before LockProperties can be

@@ -11,8 +11,10 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.test.TestLocks;
+import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -51,6 +53,21 @@ class ArrayKeyTests {
 		this.runner.withPropertyValues("lock.former-array-keys=false").run((context) -> {
 			context.getBean(TestLocks.class).holdElsewhere("documents", "1", "2");
 			assertThat(context.getBean(Documents.class).lock(DIGEST).keys()).containsExactly(KEY);
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "other=true, 1", "lock.former-array-keys=true, 0", "lock.former-array-keys=false, 0" })
+	void firstArrayCausesAWarningUnlessThePropertyIsSet(String property, int warnings) {
+		this.runner.withPropertyValues(property).run((context) -> {
+			try (RecordedLog log = new RecordedLog("io.quorumlock.spring.lock")) {
+				context.getBean(Documents.class).lockByName("report");
+				assertThat(log.warnings()).isEmpty();
+				context.getBean(Documents.class).lock(DIGEST);
+				context.getBean(Documents.class).lock(new byte[] { 3 });
+				assertThat(log.warnings()).hasSize(warnings)
+					.allMatch((warning) -> warning.contains("Set lock.former-array-keys to false"));
+			}
 		});
 	}
 
@@ -105,6 +122,10 @@ class ArrayKeyTests {
 	}
 
 	static class Documents {
+
+		@DistributedLock(name = "documents", key = "#p0")
+		public void lockByName(String name) {
+		}
 
 		@DistributedLock(name = "documents", key = "#p0", waitTime = "0s")
 		public LockName lock(byte[] digest) {

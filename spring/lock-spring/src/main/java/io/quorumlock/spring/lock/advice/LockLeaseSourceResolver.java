@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.lock.key.CallKeys;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
@@ -16,6 +17,7 @@ import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.method.job.MethodJob;
 import io.quorumlock.spring.method.job.RunLeaseSources;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.util.function.SingletonSupplier;
 
@@ -54,7 +56,9 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 
 	private final JobSupport jobs;
 
-	private final boolean formerArrayKeys;
+	private final @Nullable Boolean formerArrayKeys;
+
+	private final WarnOnce warnOnce = new WarnOnce(LoggerFactory.getLogger(LockLeaseSourceResolver.class));
 
 	/**
 	 * Creates a resolver.
@@ -63,10 +67,11 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 	 * been blocked; {@code null} if locks are enforced
 	 * @param jobs the way to the jobs of the application
 	 * @param formerArrayKeys whether a call whose key is a {@code byte[]} or
-	 * {@code char[]} must also exclude instances of versions up to 0.3
+	 * {@code char[]} must also exclude instances of versions up to 0.3, or {@code null}
+	 * if the application has not decided
 	 */
 	public LockLeaseSourceResolver(Supplier<LockManager> locks, @Nullable Supplier<WouldHaveBlockedReporter> observed,
-			JobSupport jobs, boolean formerArrayKeys) {
+			JobSupport jobs, @Nullable Boolean formerArrayKeys) {
 		this.locks = SingletonSupplier.of(locks);
 		this.observed = (observed != null) ? SingletonSupplier.of(observed) : null;
 		this.jobs = jobs;
@@ -76,10 +81,10 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 	@Override
 	public @Nullable CallLeaseSource source(LockDefinition definition, MethodCall call) {
 		if (this.observed != null) {
-			return observed(definition, () -> definition.keys(call, this.formerArrayKeys), this.observed.get());
+			return observed(definition, () -> keys(definition, call), this.observed.get());
 		}
 		MethodJob job = definition.job();
-		CallKeys keys = definition.keys(call, this.formerArrayKeys);
+		CallKeys keys = keys(definition, call);
 		LeaseRequest request = definition.request(keys.lock());
 		LockLeaseSource locked = new LockLeaseSource(this.locks.get(), request, keys.legacyKeys(), definition, null);
 		boolean isFromCode = this.jobs.isInTaskFromCode();
@@ -115,6 +120,19 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 	/** Returns the {@linkplain CallLeaseSource#origin() origin} of all sources. */
 	Object origin() {
 		return this.locks.get();
+	}
+
+	private CallKeys keys(LockDefinition definition, MethodCall call) {
+		CallKeys keys = definition.keys(call, !Boolean.FALSE.equals(this.formerArrayKeys));
+		if (this.formerArrayKeys == null && !keys.legacyKeys().isEmpty()) {
+			this.warnOnce.atWarn()
+				.addKeyValue("lock", definition.name())
+				.log("Lock '{}' has an array as its key, so each call also locks one element of the array. Unrelated "
+						+ "keys can then block each other, and that element appears in logs. Set "
+						+ "lock.former-array-keys to false. Set it to true only while an instance with version 0.3 "
+						+ "or earlier of this library may still run", definition.name());
+		}
+		return keys;
 	}
 
 	private @Nullable CallLeaseSource observed(LockDefinition definition, Supplier<CallKeys> ofCall,
