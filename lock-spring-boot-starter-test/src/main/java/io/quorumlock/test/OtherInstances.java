@@ -8,6 +8,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
+import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -32,6 +33,17 @@ final class OtherInstances {
 				application.leaseTime(), application.waitTime(), null, application.nodeTimeout(),
 				application.minNodeTimeout(), application.drift(), application.retry(), application.restartGuard(),
 				application.storeTimeout());
+	}
+
+	/**
+	 * Returns the settings of a role for the application. The other instances never
+	 * campaign, so the application has nobody to stand back for. It would also wait for
+	 * virtual time, which stands still.
+	 */
+	static RoleSettings withoutStandBack(RoleSettings role) {
+		return new RoleSettings(role.leaseTime(), role.retryInterval(), role.drainTimeout(),
+				role.releaseOnDrainTimeout(), role.cooldown(), Duration.ZERO, role.priority(), role.minTenure(),
+				role.maxTenure(), role.warmUp(), role.onGrantedFailure());
 	}
 
 	private boolean hold(LockName lock, LockAccess access) {

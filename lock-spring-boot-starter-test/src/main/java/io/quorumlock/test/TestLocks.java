@@ -122,7 +122,8 @@ public final class TestLocks implements AutoCloseable {
 		LockEngine engine = engine(settings, entropy);
 		this.lockManager = new QuorumLockManager(engine, this.effects.callbacks(),
 				new VirtualWaiter(this.time, engine, this.jobs), policy);
-		this.leaderElection = new QuorumLeaderElection(this.lockManager, election, listener, this.effects.events());
+		this.leaderElection = new QuorumLeaderElection(this.lockManager,
+				election.andThen(OtherInstances::withoutStandBack), listener, this.effects.events());
 		this.election = election;
 		this.others = new OtherInstances(engine(OtherInstances.settings(settings), entropy));
 	}

@@ -1,5 +1,6 @@
 package io.quorumlock.test.autoconfigure;
 
+import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import org.junit.jupiter.api.Test;
 
@@ -25,16 +26,21 @@ class CachedContextsTests {
 		mail.getTestContext().markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
 	}
 
+	@Test
+	void newContextLeadsAllOfItsRoles() throws Exception {
+		TestContextManager test = new TestContextManager(SeveralRolesTest.class);
+		assertThat(leads(test)).isTrue();
+		test.getTestContext().markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
+	}
+
 	private static boolean leads(TestContextManager test) throws Exception {
 		test.beforeTestClass();
 		Object instance = new Object();
 		test.prepareTestInstance(instance);
 		test.beforeTestMethod(instance, Object.class.getMethod("toString"));
-		boolean leads = test.getTestContext()
-			.getApplicationContext()
-			.getBean(LeaderElection.class)
-			.leadership("reports")
-			.isLeader();
+		LeaderElection election = test.getTestContext().getApplicationContext().getBean(LeaderElection.class);
+		boolean leads = election.roles().stream().allMatch((role) -> election.leadership(role).isLeader());
+		assertThat(election.roles()).contains("reports");
 		test.afterTestMethod(instance, Object.class.getMethod("toString"), null);
 		test.afterTestClass();
 		return leads;
@@ -49,6 +55,20 @@ class CachedContextsTests {
 	@SpringBootTest(classes = AutoConfigureTestLocksTests.Application.class, properties = "test=mail")
 	@AutoConfigureTestLocks
 	static class MailTest {
+
+	}
+
+	@SpringBootTest(classes = { AutoConfigureTestLocksTests.Application.class, Inbox.class })
+	@AutoConfigureTestLocks
+	static class SeveralRolesTest {
+
+	}
+
+	static class Inbox {
+
+		@LeaderOnly("inbox")
+		public void read() {
+		}
 
 	}
 

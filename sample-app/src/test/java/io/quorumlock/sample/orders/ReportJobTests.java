@@ -2,7 +2,6 @@ package io.quorumlock.sample.orders;
 
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.test.autoconfigure.AutoConfigureTestLocks;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -28,12 +27,6 @@ class ReportJobTests {
 
 	@Autowired
 	private TestLocks locks;
-
-	/** A new context wins its second role only after virtual time has advanced. */
-	@BeforeEach
-	void lead() {
-		this.locks.lead("reports");
-	}
 
 	@Test
 	void leaderWritesTheReport(CapturedOutput output) {
