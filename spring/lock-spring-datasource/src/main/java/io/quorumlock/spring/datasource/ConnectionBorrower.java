@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 
 import io.quorumlock.jdbc.node.ConnectionAttempt;
+import io.quorumlock.jdbc.node.DriverBackedConnection;
 
 import org.springframework.jdbc.support.JdbcUtils;
 
@@ -58,7 +59,7 @@ final class ConnectionBorrower {
 			connection = this.opener.open();
 			// Makes a lazy proxy fetch its connection
 			connection.getMetaData();
-			return connection;
+			return DriverBackedConnection.ifNeeded(connection);
 		}
 		catch (SQLException | RuntimeException | LinkageError ex) {
 			JdbcUtils.closeConnection(connection);

@@ -35,11 +35,12 @@ final class ConnectionOpener {
 
 	private static Connection prepare(Connection opened, Duration readTimeout) throws SQLException {
 		try {
-			opened.setNetworkTimeout(Runnable::run, (int) readTimeout.toMillis());
-			if (!opened.getAutoCommit()) {
-				opened.setAutoCommit(true);
+			Connection connection = DriverBackedConnection.ifNeeded(opened);
+			connection.setNetworkTimeout(Runnable::run, (int) readTimeout.toMillis());
+			if (!connection.getAutoCommit()) {
+				connection.setAutoCommit(true);
 			}
-			return opened;
+			return connection;
 		}
 		catch (SQLException | RuntimeException ex) {
 			opened.close();
