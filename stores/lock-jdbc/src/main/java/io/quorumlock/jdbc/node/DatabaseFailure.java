@@ -4,6 +4,7 @@ import java.security.cert.CertificateException;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -68,6 +69,12 @@ final class DatabaseFailure {
 	 * @param wasReached whether an earlier connection has shown that the URL is right
 	 */
 	static NodeProblem problem(SQLException failure, boolean wasReached) {
+		NodeProblem own = ofLibrary(failure);
+		return (own != null) ? own : describe(ServerMessageExtractor.origin(failure), wasReached);
+	}
+
+	/** Returns the problems that the library has found itself. */
+	private static @Nullable NodeProblem ofLibrary(SQLException failure) {
 		if (failure instanceof UnusableTablesException tables) {
 			return tables.problem();
 		}
@@ -87,7 +94,7 @@ final class DatabaseFailure {
 		if (failure instanceof ReadWriteSplittingException) {
 			return new NodeProblem(Kind.REPLICA, String.valueOf(failure.getMessage()));
 		}
-		return describe(ServerMessageExtractor.origin(failure), wasReached);
+		return null;
 	}
 
 	private static NodeProblem describe(SQLException failure, boolean wasReached) {
@@ -104,11 +111,22 @@ final class DatabaseFailure {
 		if (refusal != null) {
 			return refusal;
 		}
-		return new NodeProblem(Kind.REFUSED, (failure.getSQLState() == null)
-				? "the DataSource failed with " + root(failure) + ". The log has the "
-						+ "stack trace. One cause is a routing DataSource without a default target"
-				: "the database answered with SQL state " + failure.getSQLState() + ServerMessageExtractor.of(failure)
-						+ ". Look up that state in the manual of the database, and read its log");
+		return new NodeProblem(Kind.REFUSED,
+				(failure.getSQLState() == null) ? withoutState(root(failure))
+						: "the database answered with SQL state " + failure.getSQLState()
+								+ ServerMessageExtractor.of(failure)
+								+ ". Look up that state in the manual of the database, and read its log");
+	}
+
+	/** Names the exception and its place, but not its message. */
+	private static String withoutState(Throwable root) {
+		StackTraceElement[] calls = root.getStackTrace();
+		String place = (calls.length > 0) ? " in " + calls[0].getClassName() + "." + calls[0].getMethodName() : "";
+		boolean isRouting = Stream.of(calls)
+			.anyMatch((call) -> call.getMethodName().equals("determineTargetDataSource"));
+		return "the DataSource or its connection failed with " + root.getClass().getSimpleName() + place
+				+ ". The log has the stack trace"
+				+ (isRouting ? ". A routing DataSource needs a default target for threads without a tenant" : "");
 	}
 
 	/**
@@ -164,11 +182,13 @@ final class DatabaseFailure {
 	}
 
 	/**
-	 * Whether the {@code DataSource} has thrown something other than an SQL exception.
+	 * Whether the {@link #problem} refers to the stack trace, because the failure has no
+	 * SQL state that would explain it.
 	 */
-	static boolean isOfDataSource(SQLException failure) {
-		return failure.getSQLState() == null && failure.getCause() != null
-				&& !(failure.getCause() instanceof SQLException);
+	static boolean needsStackTrace(SQLException failure) {
+		SQLException origin = ServerMessageExtractor.origin(failure);
+		return origin.getSQLState() == null && ofLibrary(failure) == null && !isOutage(origin)
+				&& refusal(origin) == null;
 	}
 
 	/**
@@ -261,8 +281,8 @@ final class DatabaseFailure {
 		return null;
 	}
 
-	private static String root(Throwable failure) {
-		return (failure.getCause() != null) ? root(failure.getCause()) : failure.getClass().getSimpleName();
+	private static Throwable root(Throwable failure) {
+		return (failure.getCause() != null) ? root(failure.getCause()) : failure;
 	}
 
 }

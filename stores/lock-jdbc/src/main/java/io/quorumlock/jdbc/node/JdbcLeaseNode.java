@@ -208,7 +208,8 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	/** The status explains failures of the database, but not of the DataSource. */
 	@Override
 	protected Level levelOf(Throwable failure) {
-		return (failure instanceof SQLException sql && DatabaseFailure.isOfDataSource(sql)) ? Level.WARN : Level.DEBUG;
+		return (failure instanceof SQLException sql && DatabaseFailure.needsStackTrace(sql)
+				&& this.explanation.apply(failure) == null) ? Level.WARN : Level.DEBUG;
 	}
 
 	/** Closes the connections. A statement that is under way fails. */

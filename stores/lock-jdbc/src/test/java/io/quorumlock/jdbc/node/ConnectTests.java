@@ -244,15 +244,39 @@ class ConnectTests {
 
 			@Override
 			public Connection getConnection() {
+				return determineTargetDataSource();
+			}
+
+			private Connection determineTargetDataSource() {
 				throw new IllegalStateException("Cannot determine target DataSource, p1anted");
 			}
 
 		};
 		try (DatabaseClient client = new DatabaseClient(dataSource)) {
 			start(client);
+			assertThat(client.node.problem().orElseThrow().reason())
+				.contains("failed with IllegalStateException", "A routing DataSource needs a default target")
+				.doesNotContain("p1anted");
+		}
+	}
+
+	@Test
+	void failureWithoutAnSqlStateNamesItsPlaceAndLogsItsStackTrace() {
+		DataSource dataSource = new PGSimpleDataSource() {
+
+			@Override
+			public Connection getConnection() throws SQLException {
+				throw new SQLException("p1anted");
+			}
+
+		};
+		try (RecordedLog log = new RecordedLog(JdbcLeaseNode.class.getName());
+				DatabaseClient client = new DatabaseClient(dataSource)) {
+			start(client);
+			assertThat(log.warnings()).anyMatch((warning) -> warning.endsWith("[stack trace]"));
 			assertThat(client.node.problem()).map(NodeProblem::reason)
-				.hasValue("the DataSource failed with IllegalStateException. The log has the stack trace. One cause "
-						+ "is a routing DataSource without a default target");
+				.hasValue("the DataSource or its connection failed with SQLException in "
+						+ dataSource.getClass().getName() + ".getConnection. The log has the stack trace");
 		}
 	}
 
