@@ -7,6 +7,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.boot.MovedType;
 import io.quorumlock.spring.boot.OptionalLibrary;
+import io.quorumlock.spring.leader.Quartz;
 import io.quorumlock.spring.lock.key.KeyExpression;
 import io.quorumlock.spring.schedule.scheduler.WorkDecorators;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,7 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 				.forEach((type) -> hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS));
 		}
 		OptionalLibrary.registerHints(hints, classLoader);
+		Quartz.registerHints(hints, classLoader);
 		WorkDecorators.registerHints(hints, classLoader);
 		ForeignField.REDIS_CACHE_ASYNCHRONOUS.registerHint(hints, classLoader);
 		// These types are referred to by name, because the application may have no JDBC.

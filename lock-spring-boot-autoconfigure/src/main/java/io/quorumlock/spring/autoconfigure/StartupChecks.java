@@ -8,6 +8,7 @@ import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.autoconfigure.store.NoStoreCheck;
 import io.quorumlock.spring.autoconfigure.store.UnsupportedStoreCheck;
 import io.quorumlock.spring.leader.LeaderInspection;
+import io.quorumlock.spring.leader.Quartz;
 import io.quorumlock.spring.listener.RoleContainers;
 import io.quorumlock.spring.listener.UnmanagedListenerCheck;
 import io.quorumlock.spring.method.AnnotatedBeans;
@@ -60,6 +61,9 @@ final class StartupChecks
 		UnsupportedStoreCheck.check(this.beans, this.properties);
 		AnnotatedBeans annotated = this.scanner.scan();
 		new ShutdownOrder(this.beans).register(annotated.names());
+		LateRoles late = new LateRoles(this.scanner.inspection(LeaderInspection.class), this.beans);
+		this.scanner.createdClasses().listen(late::add);
+		Quartz.jobClasses(this.beans).forEach(late::add);
 		List<LeasedMethod> methods = annotated.methods();
 		new Resilience4jCheck(this.beans).check(methods);
 		SchedulingCheck.check(methods, this.beans, this.context.getEnvironment());

@@ -62,7 +62,7 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 		});
 	}
 
-	private static LeaderOnly annotation(Class<?> type, Method method) {
+	static LeaderOnly annotation(Class<?> type, Method method) {
 		LeaderOnly annotation = AnnotationLookup.find(LeaderOnly.class, type, method);
 		if (annotation == null) {
 			throw new IllegalStateException("No @LeaderOnly on " + InvalidAnnotation.describe(type, method));

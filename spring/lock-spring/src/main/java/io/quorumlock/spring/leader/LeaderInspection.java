@@ -3,6 +3,7 @@ package io.quorumlock.spring.leader;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.BooleanSupplier;
@@ -10,6 +11,8 @@ import java.util.function.Consumer;
 
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnFollower;
+import io.quorumlock.log.WarnOnce;
+import io.quorumlock.spring.method.AnnotatedMethods;
 import io.quorumlock.spring.method.BeanFactoryMethodCheck;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.ListenerKind;
@@ -37,11 +40,18 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 
 	private final Set<String> warnings = new CopyOnWriteArraySet<>();
 
+	private final Set<Class<?>> scanned = ConcurrentHashMap.newKeySet();
+
+	private final WarnOnce warnOnce = new WarnOnce(logger);
+
+	private final LeaderDefinitionReader reader;
+
 	private final BooleanSupplier leaderElection;
 
 	public LeaderInspection(LeaderDefinitionReader reader, ProxyInterceptionCheck proxies,
 			BooleanSupplier leaderElection) {
 		super(LeaderOnly.class, reader, proxies);
+		this.reader = reader;
 		this.leaderElection = leaderElection;
 	}
 
@@ -63,6 +73,36 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		return List.copyOf(this.throwingListeners);
 	}
 
+	/**
+	 * Inspects a class that the scan of the bean definitions may have missed. A mistake
+	 * in an annotation is left to the first call, because the application is running.
+	 * @return the roles of the class, or none if the scan has seen it
+	 */
+	public Set<String> inspectLate(Class<?> type) {
+		if (this.scanned.contains(type)) {
+			return Set.of();
+		}
+		Set<String> found = new TreeSet<>();
+		for (Method method : AnnotatedMethods.of(type, LeaderOnly.class)) {
+			String role = this.reader.role(type, method);
+			found.add(role);
+			// The scan may have found the method in an interface of the class
+			if (LeaderDefinitionReader.annotation(type, method).runOnGrant()
+					&& runsOnGrant(role).stream().noneMatch((run) -> isCalledAs(run.method().method(), type, method))) {
+				this.warnOnce.about(method)
+					.addKeyValue("role", role)
+					.log("{} is not called when this instance becomes the leader, because no bean definition shows "
+							+ "its class. Make the object a bean, and let its @Bean method return the class",
+							InvalidAnnotation.describe(type, method));
+			}
+		}
+		return found;
+	}
+
+	private static boolean isCalledAs(Method known, Class<?> type, Method method) {
+		return known.getDeclaringClass().isAssignableFrom(type) && known.getName().equals(method.getName());
+	}
+
 	List<RunOnGrantMethod> runsOnGrant(String role) {
 		return this.runsOnGrant.stream().filter((run) -> run.role().equals(role)).toList();
 	}
@@ -71,6 +111,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 	protected void check(LeaderDefinition definition, Class<?> type, Method method,
 			Consumer<InvalidAnnotation> mistakes) {
 		this.roles.add(definition.role());
+		this.scanned.add(type);
 		if (!definition.runOnGrant() && StartupCallback.is(type, method)) {
 			mistakes.accept(InvalidAnnotation.of(type, method,
 					"it is called while the application starts, when no instance leads yet, so it would never run",

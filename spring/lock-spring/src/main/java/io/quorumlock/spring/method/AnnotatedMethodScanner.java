@@ -43,6 +43,11 @@ public final class AnnotatedMethodScanner implements SmartInitializingSingleton 
 		return this.inspections.stream().filter(type::isInstance).map(type::cast).findFirst().orElseThrow();
 	}
 
+	/** Returns the way to the classes that the scan may not have seen. */
+	public CreatedClassTracker createdClasses() {
+		return this.earlyBeans.classes();
+	}
+
 	@Override
 	public void afterSingletonsInstantiated() {
 		scan();

@@ -28,10 +28,13 @@ public final class EarlyBeanDetector implements BeanFactoryPostProcessor, Priori
 
 	private final Set<String> created = ConcurrentHashMap.newKeySet();
 
+	private final CreatedClassTracker classes = new CreatedClassTracker();
+
 	private volatile boolean started;
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
+		beanFactory.addBeanPostProcessor(this.classes);
 		beanFactory.addBeanPostProcessor(new BeanPostProcessor() {
 
 			@Override
@@ -59,6 +62,11 @@ public final class EarlyBeanDetector implements BeanFactoryPostProcessor, Priori
 					"Make sure that no BeanPostProcessor, BeanFactoryPostProcessor, aspect or advisor is this bean or "
 							+ "needs it: inject an ObjectProvider there, and make their @Bean methods static"));
 		}
+	}
+
+	/** Returns the tracker that this class installs, to save it a bean definition. */
+	CreatedClassTracker classes() {
+		return this.classes;
 	}
 
 	/** Stops recording beans, because the check at startup is over. */
