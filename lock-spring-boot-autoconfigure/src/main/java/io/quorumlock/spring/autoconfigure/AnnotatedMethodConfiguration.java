@@ -21,6 +21,7 @@ import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.boot.OptionalLibrary;
 import io.quorumlock.spring.boot.RedisCacheWriters;
+import io.quorumlock.spring.leader.CallerCheck;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.leader.LeaderWorkSourceResolver;
@@ -155,7 +156,8 @@ class AnnotatedMethodConfiguration {
 		JobSupport jobs = JobConfiguration.support(beanFactory, coordinator::getObject);
 		LeaderWorkSourceResolver sources = new LeaderWorkSourceResolver(election::getObject,
 				() -> skips.getIfAvailable(() -> skipCounter(beanFactory)), jobs,
-				() -> beanFactory.getBeanProvider(ListenerGate.class).getIfAvailable(() -> ListenerGate.NONE));
+				() -> beanFactory.getBeanProvider(ListenerGate.class).getIfAvailable(() -> ListenerGate.NONE),
+				new CallerCheck(beanFactory));
 		return new LeasedMethodAdvisor(LeaderOnly.class, ProxyMode.of(beanFactory),
 				(order > Integer.MIN_VALUE) ? order - 1 : order,
 				leased(leaderReader(environment, jobs), sources, transaction, observations));

@@ -78,10 +78,12 @@ import org.springframework.core.annotation.AliasFor;
  * annotations, the library checks the leadership first, so followers do not compete for
  * the lock. {@code Lease.current()} then returns the lease of the lock.
  * <p>
- * A follower that skips a call logs nothing, and counts the call in the meter
- * {@code lock.leader.skipped}. With {@link OnFollower#THROW}, the call fails with a
- * {@link NotLeaderException} that names the role and its leader. If the method returns a
- * future, a {@code Mono} or a {@code Flux}, that result fails with the exception.
+ * A follower counts each call that it skips in the meter {@code lock.leader.skipped}. It
+ * logs nothing, except for one warning if it sees that the leader does not make the same
+ * call. Writing {@code onFollower = SKIP} ends that warning. With
+ * {@link OnFollower#THROW}, the call fails with a {@link NotLeaderException} that names
+ * the role and its leader. If the method returns a future, a {@code Mono} or a
+ * {@code Flux}, that result fails with the exception.
  * <p>
  * A scheduled method with {@code onMissed = OnMissed.SKIP} simply runs whenever the
  * scheduler calls it on the leader. The library saves no runs for such a method. You

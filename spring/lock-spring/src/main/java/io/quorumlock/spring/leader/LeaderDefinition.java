@@ -44,7 +44,13 @@ record LeaderDefinition(String role, LockName lock, Refusal refusal, boolean run
 	 * @param chosen whether the author of a listener has set {@code onFollower}
 	 * explicitly
 	 */
-	record Refusal(Method method, ListenerKind listener, OnFollower onFollower, boolean chosen) {
+	record Refusal(Class<?> type, Method method, ListenerKind listener, OnFollower onFollower, boolean chosen) {
+
+		/** Returns whether a skip is only the default. This reads a file. */
+		boolean skipsByDefault() {
+			return this.onFollower == OnFollower.SKIP
+					&& !ExplicitOnFollowerDetector.hasOnFollower(this.type, this.method);
+		}
 
 	}
 

@@ -79,11 +79,11 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 	private static LeaderDefinition.Refusal refusal(LeaderOnly annotation, Class<?> type, Method method) {
 		ListenerKind listener = ListenerKind.of(type, method);
 		if (listener == ListenerKind.NONE) {
-			return new LeaderDefinition.Refusal(method, listener, annotation.onFollower(), false);
+			return new LeaderDefinition.Refusal(type, method, listener, annotation.onFollower(), false);
 		}
 		boolean chosen = listener != ListenerKind.MANAGED && (annotation.onFollower() == OnFollower.THROW
 				|| ExplicitOnFollowerDetector.hasOnFollower(type, method));
-		return new LeaderDefinition.Refusal(method, listener, chosen ? annotation.onFollower() : OnFollower.THROW,
+		return new LeaderDefinition.Refusal(type, method, listener, chosen ? annotation.onFollower() : OnFollower.THROW,
 				chosen);
 	}
 

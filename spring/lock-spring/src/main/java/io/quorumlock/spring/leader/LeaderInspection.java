@@ -11,6 +11,8 @@ import java.util.function.Consumer;
 
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnFollower;
+import io.quorumlock.election.LeadershipRevoked;
+import io.quorumlock.election.LeadershipRevoking;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.AnnotatedMethods;
 import io.quorumlock.spring.method.BeanFactoryMethodCheck;
@@ -31,6 +33,8 @@ import org.slf4j.LoggerFactory;
 public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 
 	private static final Logger logger = LoggerFactory.getLogger(LeaderInspection.class);
+
+	private static final Set<Class<?>> END_OF_TERM = Set.of(LeadershipRevoking.class, LeadershipRevoked.class);
 
 	private final Set<String> roles = ConcurrentHashMap.newKeySet();
 
@@ -118,6 +122,12 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 					ProxyInterceptionCheck.RUN_ON_GRANT));
 		}
 		checkListener(definition, InvalidAnnotation.describe(type, method));
+		List<Class<?>> events = StartupCallback.events(type, method);
+		if (!events.isEmpty() && END_OF_TERM.containsAll(events) && definition.refusal().skipsByDefault()) {
+			this.warnings.add(InvalidAnnotation.describe(type, method) + " listens to the end of a term, when "
+					+ "@LeaderOnly already skips the calls of that role. Remove @LeaderOnly, because only the leader "
+					+ "gets these events. If it waits for another role, write onFollower = SKIP");
+		}
 		if (BeanFactoryMethodCheck.createsFunction(method) || BeanFactoryMethodCheck.runsAtStartup(type, method)) {
 			this.warnings.add(onBeanMethod(type, method).toString());
 		}

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * skips or refuses the call.
  */
 record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, SkipListener skips,
-		Supplier<ListenerGate> listeners, JobSupport jobs) implements CallLeaseSource {
+		Supplier<ListenerGate> listeners, JobSupport jobs, CallerCheck callers) implements CallLeaseSource {
 
 	@Override
 	public Object origin() {
@@ -126,6 +126,7 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 		// This path creates no exception, because followers take it all the time
 		if (!managed && this.definition.refusal().onFollower() == OnFollower.SKIP) {
 			this.skips.skipped(leadership.role());
+			this.callers.skipped(this.definition, leadership);
 			return null;
 		}
 		String leader = leadership.leader().map(Leader::instanceId).orElse(null);

@@ -16,7 +16,7 @@ import org.springframework.util.function.SingletonSupplier;
  * {@link LeaderWorkSource}, which a {@link MethodJob} wraps if the method is a job.
  */
 public record LeaderWorkSourceResolver(Supplier<LeaderElection> election, Supplier<SkipListener> skips, JobSupport jobs,
-		Supplier<ListenerGate> listeners) implements LeaseSourceResolver<LeaderDefinition> {
+		Supplier<ListenerGate> listeners, CallerCheck callers) implements LeaseSourceResolver<LeaderDefinition> {
 
 	/**
 	 * Wraps the suppliers, so that each bean is looked up once, when it is first needed.
@@ -29,8 +29,9 @@ public record LeaderWorkSourceResolver(Supplier<LeaderElection> election, Suppli
 
 	@Override
 	public CallLeaseSource source(LeaderDefinition definition, MethodCall call) {
+		this.callers.beforeCall(definition);
 		LeaderWorkSource work = new LeaderWorkSource(this.election.get(), definition, this.skips.get(), this.listeners,
-				this.jobs);
+				this.jobs, this.callers);
 		MethodJob job = definition.job();
 		return (job != null) ? job.source(call, work, (waitTime) -> work) : work;
 	}

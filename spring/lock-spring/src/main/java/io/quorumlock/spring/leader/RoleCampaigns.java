@@ -54,6 +54,9 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 	/** The running campaigns of all application contexts that share the election. */
 	private final Set<RoleCampaigns> family;
 
+	/** Completes when the campaigns have begun, or will never begin. */
+	private final CompletableFuture<Void> startup = new CompletableFuture<>();
+
 	private Set<String> campaigns = Set.of();
 
 	private boolean running;
@@ -103,6 +106,7 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 		if (event.getState() == ReadinessState.ACCEPTING_TRAFFIC && this.running && !this.quiesced && !this.ready) {
 			this.ready = true;
 			update();
+			this.startup.complete(null);
 			this.check.check(this.election.roles());
 		}
 	}
@@ -179,10 +183,16 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 		return (this.ready || this.quiesced) ? Set.of() : this.roles.get();
 	}
 
+	/** Returns a future that completes when the startup of the application is over. */
+	CompletableFuture<Void> startup() {
+		return this.startup;
+	}
+
 	/** Refuses all further work of a leader, if the application is being closed. */
 	synchronized void quiesce() {
 		if (!mayStartAgain()) {
 			this.quiesced = true;
+			this.startup.complete(null);
 			if (!this.borrowed) {
 				this.election.quiesce();
 			}

@@ -36,7 +36,8 @@ final class StartupCallback {
 					&& overrides(callback.getKey(), type, method));
 	}
 
-	private static List<Class<?>> events(Class<?> type, Method method) {
+	/** Returns the types of the events that a method listens to, if any. */
+	static List<Class<?>> events(Class<?> type, Method method) {
 		EventListener listener = AnnotatedElementUtils.findMergedAnnotation(method, EventListener.class);
 		if (listener != null && listener.classes().length > 0) {
 			return List.of(listener.classes());

@@ -29,6 +29,7 @@ import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 import reactor.core.publisher.Sinks;
 
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -70,10 +71,11 @@ class LeaderOnlyTests {
 	@Test
 	void skippingNeedsNoException() throws Exception {
 		LeaderDefinition definition = new LeaderDefinition("default",
-				new LeaderDefinition.Refusal(Jobs.class.getMethod("plain"), ListenerKind.NONE, OnFollower.SKIP, false),
+				new LeaderDefinition.Refusal(Jobs.class, Jobs.class.getMethod("plain"), ListenerKind.NONE,
+						OnFollower.SKIP, false),
 				false, CallStyle.of(Jobs.class.getMethod("plain"), OnLeaseLost.CANCEL, null), null);
 		LeaderWorkSource source = new LeaderWorkSource(this.election, definition, this.skipped::add,
-				() -> ListenerGate.NONE, new NoJobs());
+				() -> ListenerGate.NONE, new NoJobs(), new CallerCheck(new DefaultListableBeanFactory()));
 		assertThat(source.acquire()).isNull();
 		assertThat(source.acquireAsync()).isCompletedWithValue(null);
 		assertThat(this.skipped).containsExactly("default", "default");

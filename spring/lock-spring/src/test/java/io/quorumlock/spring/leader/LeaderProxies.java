@@ -11,6 +11,7 @@ import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.time.Ticker;
 
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.mock.env.MockEnvironment;
 
 /**
@@ -38,10 +39,12 @@ final class LeaderProxies {
 		MockEnvironment environment = new MockEnvironment().withProperty("team", "blue");
 		ProxyFactory factory = new ProxyFactory(target);
 		factory.setProxyTargetClass(classProxy);
-		factory.addAdvisor(new LeasedMethodAdvisor(LeaderOnly.class, classProxy, 0, new LeasedMethodInterceptor<>(
-				new LeaderDefinitionReader(environment::resolveRequiredPlaceholders, new NoJobs()),
-				new LeaderWorkSourceResolver(() -> election, () -> skips, new NoJobs(), () -> ListenerGate.NONE),
-				() -> AmbientTransaction.NONE, () -> observations)));
+		factory.addAdvisor(new LeasedMethodAdvisor(LeaderOnly.class, classProxy, 0,
+				new LeasedMethodInterceptor<>(
+						new LeaderDefinitionReader(environment::resolveRequiredPlaceholders, new NoJobs()),
+						new LeaderWorkSourceResolver(() -> election, () -> skips, new NoJobs(), () -> ListenerGate.NONE,
+								new CallerCheck(new DefaultListableBeanFactory())),
+						() -> AmbientTransaction.NONE, () -> observations)));
 		return (T) factory.getProxy();
 	}
 
