@@ -41,6 +41,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
+import org.springframework.integration.annotation.ServiceActivator;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.modulith.events.ApplicationModuleListener;
 import org.springframework.transaction.event.TransactionalEventListener;
@@ -135,6 +136,32 @@ class OtherListenersTests {
 			assertThat(roles.messages()).singleElement().asString().contains("SkippingClass.on()", "is lost");
 			assertThat(locks.messages()).singleElement().asString().contains("Locked.skips()", "is lost");
 		}
+	}
+
+	@Test
+	void endpointOfSpringIntegrationCausesAWarningUnlessItsAuthorHasDecided() {
+		try (Warnings warnings = new Warnings("io.quorumlock")) {
+			this.runner.withBean(Endpoints.class).run((context) -> {
+				ready(context);
+				assertThat(context.getBean(Endpoints.class).undecided()).isNull();
+			});
+			assertThat(warnings.messages()).singleElement()
+				.asString()
+				.contains("Endpoints.undecided()", "skipped and lost", "LeaderContainers.add(\"orders\", endpoint)");
+		}
+	}
+
+	@Test
+	void addedEndpointFinishesTheMessageThatItHasTaken() {
+		this.runner.withBean(Endpoints.class).run((context) -> {
+			context.getBean(LeaderContainers.class).add("orders", this.container);
+			this.election.led.add("orders");
+			Await.until("the endpoint runs", this.container::isRunning);
+			this.election.led.clear();
+			Await.until("the endpoint stops", () -> !this.container.isRunning());
+			assertThat(context.getBean(Endpoints.class).throwing()).isEqualTo("ran");
+			this.container.finishLastMessage();
+		});
 	}
 
 	@Test
@@ -300,6 +327,27 @@ class OtherListenersTests {
 		@Bean
 		String binding(Consumer<String> orders) {
 			return orders.toString();
+		}
+
+	}
+
+	static class Endpoints {
+
+		@LeaderOnly("orders")
+		@ServiceActivator
+		String undecided() {
+			return "ran";
+		}
+
+		@LeaderOnly(role = "orders", onFollower = OnFollower.SKIP)
+		@ServiceActivator
+		void broadcast() {
+		}
+
+		@LeaderOnly(role = "orders", onFollower = OnFollower.THROW)
+		@ServiceActivator
+		String throwing() {
+			return "ran";
 		}
 
 	}

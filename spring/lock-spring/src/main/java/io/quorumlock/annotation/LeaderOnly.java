@@ -126,7 +126,8 @@ public @interface LeaderOnly {
 	 * What a call does on an instance that is not the leader. Message listeners are a
 	 * special case, because a skipped call would lose the message. A listener throws an
 	 * exception unless you set {@code SKIP} explicitly, and Kafka, RabbitMQ and JMS
-	 * listeners are never skipped.
+	 * listeners are never skipped. An endpoint of Spring Integration is skipped, and
+	 * causes a warning at startup unless you set this attribute.
 	 * @return whether the call is skipped or throws an exception
 	 */
 	OnFollower onFollower() default OnFollower.SKIP;

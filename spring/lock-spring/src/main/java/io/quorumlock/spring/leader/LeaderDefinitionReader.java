@@ -78,7 +78,7 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 	 */
 	private static LeaderDefinition.Refusal refusal(LeaderOnly annotation, Class<?> type, Method method) {
 		ListenerKind listener = ListenerKind.of(type, method);
-		if (listener == ListenerKind.NONE) {
+		if (listener == ListenerKind.NONE || listener == ListenerKind.ENDPOINT) {
 			return new LeaderDefinition.Refusal(type, method, listener, annotation.onFollower(), false);
 		}
 		boolean chosen = listener != ListenerKind.MANAGED && (annotation.onFollower() == OnFollower.THROW

@@ -157,6 +157,15 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 						+ "container runs only on the leader. Remove fallbackMethod");
 			}
 		}
+		else if (refusal.listener() == ListenerKind.ENDPOINT) {
+			if (refusal.skipsByDefault()) {
+				this.warnings.add(name + " is an endpoint of Spring Integration, so each message that a follower takes "
+						+ "is skipped and lost. Set onFollower = THROW, switch off the automatic startup of the "
+						+ "endpoint that polls or receives the messages, and call LeaderContainers.add(\""
+						+ definition.role() + "\", endpoint). If every instance has the same messages, write "
+						+ "onFollower = SKIP. See the page 'Leaders and listeners' of the reference");
+			}
+		}
 		else if (refusal.listener() != ListenerKind.NONE && !refusal.chosen()) {
 			this.throwingListeners.add(new ThrowingListener(name, definition.role(), refusal.listener()));
 		}

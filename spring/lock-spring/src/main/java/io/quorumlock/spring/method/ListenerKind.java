@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
@@ -31,6 +33,12 @@ public enum ListenerKind {
 	/** A listener whose container only the application can start and stop. */
 	UNMANAGED,
 
+	/**
+	 * An endpoint of Spring Integration that consumes messages. Unlike the other kinds,
+	 * it is skipped by default, because every instance may have the same messages.
+	 */
+	ENDPOINT,
+
 	/** A listener for events that Spring Modulith stores until they are handled. */
 	PERSISTENT_EVENT;
 
@@ -56,6 +64,12 @@ public enum ListenerKind {
 			PULSAR + "reactive.config.annotation.ReactivePulsarListener",
 			"org.springframework.amqp.client.annotation.AmqpListener",
 			"com.azure.spring.messaging.servicebus.implementation.core.annotation.ServiceBusListener");
+
+	private static final Set<String> ENDPOINT_ANNOTATIONS = Stream
+		.of("ServiceActivator", "Transformer", "Filter", "Router", "Splitter", "Aggregator")
+		.flatMap((name) -> Stream.of(name, name + "s"))
+		.map("org.springframework.integration.annotation."::concat)
+		.collect(Collectors.toUnmodifiableSet());
 
 	/** Interfaces whose {@link #CALLBACKS} are called by a container. */
 	private static final Set<String> INTERFACES = Set.of("jakarta.jms.MessageListener",
@@ -88,6 +102,9 @@ public enum ListenerKind {
 		if (hasAny(annotations, UNMANAGED_ANNOTATIONS) || implementsListener(type, method)
 				|| isStreamFunction(type, method)) {
 			return UNMANAGED;
+		}
+		if (hasAny(annotations, ENDPOINT_ANNOTATIONS)) {
+			return ENDPOINT;
 		}
 		return (hasAny(annotations, MODULITH_ANNOTATIONS) || isStoredByModulith(type, annotations)) ? PERSISTENT_EVENT
 				: NONE;
