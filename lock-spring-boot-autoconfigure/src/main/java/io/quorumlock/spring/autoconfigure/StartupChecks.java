@@ -64,6 +64,7 @@ final class StartupChecks
 		LateRoles late = new LateRoles(this.scanner.inspection(LeaderInspection.class), this.beans);
 		this.scanner.createdClasses().listen(late::add);
 		Quartz.jobClasses(this.beans).forEach(late::add);
+		containers().holdBackReactiveFunctions(annotated);
 		List<LeasedMethod> methods = annotated.methods();
 		new Resilience4jCheck(this.beans).check(methods);
 		SchedulingCheck.check(methods, this.beans, this.context.getEnvironment());
@@ -100,9 +101,12 @@ final class StartupChecks
 
 	@EventListener
 	void onReady(ApplicationReadyEvent event) {
-		new UnmanagedListenerCheck(this.scanner.inspection(LeaderInspection.class),
-				this.beans.getBean("lockLeaderContainers", RoleContainers.class), this.context)
+		new UnmanagedListenerCheck(this.scanner.inspection(LeaderInspection.class), containers(), this.context)
 			.onApplicationEvent(event);
+	}
+
+	private RoleContainers containers() {
+		return this.beans.getBean("lockLeaderContainers", RoleContainers.class);
 	}
 
 	@Override

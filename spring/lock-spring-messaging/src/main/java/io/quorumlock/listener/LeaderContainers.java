@@ -21,7 +21,10 @@ import org.springframework.context.SmartLifecycle;
  * <ol>
  * <li>Implement the {@code Consumer} in a class, and put {@code @LeaderOnly} on its
  * {@code accept} method. If you put the annotation on the {@code @Bean} method, the
- * application fails to start.</li>
+ * application fails to start. The function must take one message at a time. If it takes a
+ * {@code Flux}, the library leaves its binding stopped, and logs an error.</li>
+ * <li>Give the binding a {@code group}, which is the same on all instances. Spring Cloud
+ * Stream does not start a stopped binding that has none.</li>
  * <li>Set {@code consumer.auto-startup=false} for the binding.</li>
  * <li>Call {@code BindingsLifecycleController.queryState} with the name of the binding,
  * and {@link #add} each {@code Binding} that it returns.</li>

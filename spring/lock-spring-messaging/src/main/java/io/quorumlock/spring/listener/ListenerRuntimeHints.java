@@ -54,6 +54,10 @@ public final class ListenerRuntimeHints implements RuntimeHintsRegistrar {
 							.toArray(Class<?>[]::new));
 			}
 		}
+		for (String name : List.of(StreamBindings.BINDING, StreamBindings.FUNCTION, StreamBindings.PROPERTIES,
+				StreamBindings.CONSUMER)) {
+			hints.reflection().registerTypeIfPresent(classLoader, name, MemberCategory.INVOKE_PUBLIC_METHODS);
+		}
 		FIELDS.forEach((field) -> field.registerHint(hints, classLoader));
 		hints.reflection()
 			.registerTypeIfPresent(classLoader, KAFKA + "listener.KafkaMessageListenerContainer$ListenerConsumer",

@@ -29,6 +29,7 @@ import io.quorumlock.listener.LeaderContainers;
 import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.leader.ListenerGate;
 import io.quorumlock.spring.leader.StoppedContainer;
+import io.quorumlock.spring.method.AnnotatedBeans;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -69,6 +70,9 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	/** The listeners that have no container, because it could not be guarded. */
 	private final Map<LeaderListener, StoppedContainer> unguarded = new ConcurrentHashMap<>();
 
+	/** The containers that were added, but must never start. */
+	private final Set<Lifecycle> heldBack = ConcurrentHashMap.newKeySet();
+
 	/** Completes with the context. The election of a parent context lives longer. */
 	private final CompletableFuture<Void> destroyed = new CompletableFuture<>();
 
@@ -81,6 +85,8 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	private final ApplicationContext context;
 
 	private final Ticker ticker;
+
+	private final StreamBindings bindings;
 
 	private boolean refreshed;
 
@@ -97,14 +103,28 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 		this.campaign = campaign;
 		this.context = context;
 		this.ticker = ticker;
+		this.bindings = new StreamBindings(context);
 	}
 
 	@Override
 	public void add(String role, Lifecycle container) {
 		LockName.requireLegal("role", role);
 		Assert.notNull(container, "'container' must not be null");
-		add(create(new AddedContainer(role, container, this::applicationRuns)), Set.of());
-		this.campaign.accept(role);
+		if (this.bindings.admits(role, container)) {
+			add(create(new AddedContainer(role, container, this::applicationRuns)), Set.of());
+			this.campaign.accept(role);
+		}
+		else {
+			this.heldBack.add(container);
+		}
+	}
+
+	/**
+	 * Keeps those bindings of Spring Cloud Stream stopped that would discard their
+	 * messages. Call this method before the bindings start.
+	 */
+	public void holdBackReactiveFunctions(AnnotatedBeans beans) {
+		this.bindings.holdBackReactiveFunctions(beans);
 	}
 
 	/** Returns {@code false} once the application has begun to shut down. */
@@ -195,9 +215,9 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	private void setWanted(Lifecycle container, boolean running) {
 		Assert.notNull(container, "'container' must not be null");
-		Assert
-			.isTrue(threadsOf(container).findAny().isPresent(), () -> "The container " + container.getClass().getName()
-					+ " does not follow a role. Put @LeaderOnly on its listener, or add it to LeaderContainers first");
+		boolean isKnown = threadsOf(container).findAny().isPresent() || this.heldBack.contains(container);
+		Assert.isTrue(isKnown, () -> "The container " + container.getClass().getName()
+				+ " does not follow a role. Put @LeaderOnly on its listener, or add it to LeaderContainers first");
 		awaitBriefly(threadsOf(container), (thread) -> thread.submit((control) -> control.setWanted(running)));
 	}
 

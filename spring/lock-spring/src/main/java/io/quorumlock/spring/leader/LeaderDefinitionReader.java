@@ -81,6 +81,11 @@ public record LeaderDefinitionReader(UnaryOperator<String> placeholders,
 		if (listener == ListenerKind.NONE || listener == ListenerKind.ENDPOINT) {
 			return new LeaderDefinition.Refusal(type, method, listener, annotation.onFollower(), false);
 		}
+		if (method.getReturnType() == void.class && ListenerKind.isReactiveStreamFunction(type, method)) {
+			// Its only call carries no message, and an exception would end the startup
+			// before the library has explained why the binding stays stopped
+			return new LeaderDefinition.Refusal(type, method, listener, annotation.onFollower(), false);
+		}
 		boolean chosen = listener != ListenerKind.MANAGED && (annotation.onFollower() == OnFollower.THROW
 				|| ExplicitOnFollowerDetector.hasOnFollower(type, method));
 		return new LeaderDefinition.Refusal(type, method, listener, chosen ? annotation.onFollower() : OnFollower.THROW,

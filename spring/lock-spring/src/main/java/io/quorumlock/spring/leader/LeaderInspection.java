@@ -151,6 +151,10 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 
 	private void checkListener(LeaderDefinition definition, String name) {
 		LeaderDefinition.Refusal refusal = definition.refusal();
+		if (ListenerKind.isReactiveStreamFunction(refusal.type(), refusal.method())) {
+			// Its binding stays stopped, and has a remedy of its own
+			return;
+		}
 		if (refusal.listener() == ListenerKind.MANAGED) {
 			if (definition.style().fallback() != null) {
 				this.warnings.add("The fallback method of " + name + " is never called, because the listener's "

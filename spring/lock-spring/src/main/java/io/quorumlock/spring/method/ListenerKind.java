@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.MergedAnnotation;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
@@ -93,6 +94,9 @@ public enum ListenerKind {
 
 	private static final String STREAM = "org.springframework.cloud.stream.function.FunctionConfiguration";
 
+	private static final List<String> REACTIVE_INPUTS = List.of("reactor.core.publisher.",
+			"org.reactivestreams.Publisher", "reactor.util.function.Tuple");
+
 	/** Returns the kind of a method of a bean. */
 	public static ListenerKind of(Class<?> type, Method method) {
 		MergedAnnotations annotations = MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY);
@@ -123,6 +127,18 @@ public enum ListenerKind {
 		return List.of(Consumer.class, Function.class).contains(method.getReturnType())
 				&& MergedAnnotations.from(method).isPresent("org.springframework.context.annotation.Bean")
 				&& ClassUtils.isPresent(STREAM, type.getClassLoader());
+	}
+
+	/**
+	 * Returns whether the method is a function of Spring Cloud Stream that gets all its
+	 * messages in one call, as a publisher or a tuple of publishers.
+	 */
+	public static boolean isReactiveStreamFunction(Class<?> type, Method method) {
+		if (!isStreamFunction(type, method) || method.getParameterCount() != 1) {
+			return false;
+		}
+		Class<?> input = ResolvableType.forMethodParameter(method, 0, type).toClass();
+		return REACTIVE_INPUTS.stream().anyMatch(input.getName()::startsWith);
 	}
 
 	private static boolean hasAny(MergedAnnotations annotations, Set<String> names) {
