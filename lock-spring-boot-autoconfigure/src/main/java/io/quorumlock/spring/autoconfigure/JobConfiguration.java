@@ -26,6 +26,7 @@ import io.quorumlock.spring.schedule.run.CoordinatedJobSupport;
 import io.quorumlock.spring.schedule.run.DynamicJob;
 import io.quorumlock.spring.schedule.run.DynamicJobScheduler;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.schedule.run.UncoordinatedDynamicJob;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
@@ -125,7 +126,7 @@ class JobConfiguration {
 	private static DynamicJobScheduler dynamicJobs(ConfigurableApplicationContext context, JobCoordinator coordinator,
 			Supplier<JobRunLocks> locks) {
 		DynamicJob.Factory factory = !AnnotatedMethodConfiguration.isObserving(context.getEnvironment())
-				? coordinator.dynamicJobs(locks) : (name, trigger, work) -> DynamicJob.uncoordinated(name,
+				? coordinator.dynamicJobs(locks) : (name, trigger, work) -> new UncoordinatedDynamicJob(name,
 						() -> locks.get().runJob(name.lock(), (unscheduled, scheduled) -> unscheduled, work));
 		Consumer<LockName> check = (lock) -> locks.get().check(lock);
 		return new DynamicJobScheduler(context, factory, check.andThen(SchedulingCheck.ofDynamicJobs(context)));

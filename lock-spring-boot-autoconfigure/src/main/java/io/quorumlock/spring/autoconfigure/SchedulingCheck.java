@@ -50,10 +50,9 @@ final class SchedulingCheck {
 		AtomicBoolean checked = new AtomicBoolean();
 		return (job) -> {
 			if (!checked.getAndSet(true) && lacksScheduling(context.getBeanFactory(), context.getEnvironment())) {
-				logger
-					.warn("Scheduling is not enabled, so the jobs of Jobs.schedule(), such as '{}', never run on this "
-							+ "instance. Add @EnableScheduling to a configuration class in the context of the Jobs bean. "
-							+ "If this instance is meant to run no jobs, ignore this warning", job.name());
+				logger.warn("Scheduling is not enabled, so the jobs of Jobs.schedule(), such as '{}', never run on "
+						+ "this instance. Add @EnableScheduling to a configuration class in the context of the Jobs "
+						+ "bean. If this instance is meant to run no jobs, ignore this warning", job.name());
 			}
 		};
 	}

@@ -79,7 +79,7 @@ public interface Jobs {
 	 * @param task the work of one run. It must have finished when it returns
 	 * @return the job, which you can cancel
 	 * @throws IllegalArgumentException if the name, the key or the trigger cannot be
-	 * used, or if a {@code @Scheduled} method has that {@link JobName}
+	 * used, or if a {@code @Scheduled} method has that name or id
 	 * @throws IllegalStateException if this instance already has 20,000 scheduled jobs
 	 * @throws io.quorumlock.LockPolicyException if {@code lock.policy} refuses the lock
 	 */

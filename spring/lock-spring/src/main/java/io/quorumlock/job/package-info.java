@@ -73,9 +73,10 @@
  * {@code SchedulingConfigurer}, for example with {@code addCronTask}. Each time the
  * trigger fires, one instance runs the locked method. The library does not catch up on
  * missed runs, because the task may do other work besides calling the method. If a call
- * is skipped and no instance runs the method for that time, the library logs a warning.
- * The job appears in the endpoint after its first call. If one task calls several locked
- * methods, the instance that runs the first method runs all of them.
+ * is skipped and no instance runs the method for that time, the library logs a warning,
+ * unless the method has {@code onContention = SKIP}. The job appears in the endpoint
+ * after its first call. If one task calls several locked methods, the instance that runs
+ * the first method runs all of them.
  * <p>
  * This works under the following conditions:
  * <ul>
@@ -86,8 +87,8 @@
  * <li>Only one task calls the method. If several tasks call it, for example one task for
  * each tenant, the method runs on every instance, and the library logs a warning. Several
  * tasks do work if each has its own {@code add…} call in your source, and they fire at
- * different times. A task then waits on the scheduler's thread until the run of another
- * task has ended.</li>
+ * different times. If the run of one task outlasts the time of another task, that task
+ * runs afterwards.</li>
  * <li>You register the task with one of the registrar's {@code add…} methods. The library
  * does not see a task that you pass to {@code scheduleCronTask} within the configurer, or
  * directly to a {@code TaskScheduler}. Such a task is an ordinary caller, and runs on

@@ -9,6 +9,8 @@ import java.util.Set;
 
 import io.quorumlock.job.Jobs;
 import io.quorumlock.job.ScheduledJob;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronTrigger;
@@ -16,6 +18,8 @@ import org.springframework.stereotype.Component;
 
 @Component
 class TenantJobs {
+
+	private static final Logger logger = LoggerFactory.getLogger(TenantJobs.class);
 
 	private final Jobs jobs;
 
@@ -30,8 +34,13 @@ class TenantJobs {
 	public synchronized void followTenants() {
 		Set<String> removed = new HashSet<>(this.scheduled.keySet());
 		for (Tenant tenant : this.tenants.findAll()) {
-			this.scheduled.put(tenant.id(), schedule(tenant));
 			removed.remove(tenant.id());
+			try {
+				this.scheduled.put(tenant.id(), schedule(tenant));
+			}
+			catch (IllegalArgumentException ex) {
+				logger.error("Tenant {} has an invalid schedule", tenant.id(), ex);
+			}
 		}
 		removed.forEach((id) -> this.scheduled.remove(id).cancel());
 	}

@@ -45,7 +45,7 @@ class TenantJobsTests {
 		setTenants(new Tenant("a", SELDOM), new Tenant("b", SELDOM));
 		this.jobs.runAndWait("billing@a", WAIT);
 		assertThat(this.table.billed).contains("a").doesNotContain("b");
-		setTenants(new Tenant("b", "* * * * * *"));
+		setTenants(new Tenant("broken", "0 0 25 * * *"), new Tenant("b", "* * * * * *"));
 		assertThatIllegalArgumentException().isThrownBy(() -> this.jobs.run("billing@a"));
 		Await.until("the new schedule applies", () -> this.table.billed.contains("b"));
 	}

@@ -54,8 +54,8 @@ final class MetersPage {
 			instances. A round of `forEach` counts as one run. xref:operations.adoc#job-states[Operations] explains when
 			a job is overdue.
 
-			The jobs of xref:jobs.adoc#schedule[`Jobs.schedule`] that have the same name share their meters, because a key
-			is never a tag. Each gauge has the highest value among these jobs.
+			The jobs of xref:jobs.adoc#schedule[`Jobs.schedule`] that have the same name share their meters, because
+			a key is never a tag. Each gauge has the highest value among these jobs.
 
 			%s
 			Collecting the metrics causes no call to the store, because each instance refreshes what it knows about a

@@ -13,6 +13,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.OnContention;
+import io.quorumlock.job.Jobs;
 import io.quorumlock.job.ScheduledJob;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.TestTimeouts;
@@ -130,9 +131,27 @@ class DynamicJobOnSchedulerTests {
 	}
 
 	@Test
-	@SuppressWarnings("FutureReturnValueIgnored")
-	void taskThatRunsOnceIsNotReported() {
+	void skippingLockThatTheJobsOfAllKeysShareIsReported() {
 		Instance instance = this.deployment.start(Calls.class, this.probe);
+		Calls calls = instance.context().getBean(Calls.class);
+		Jobs jobs = instance.jobs();
+		for (ScheduledJob job : List.of(jobs.schedule("report", SELDOM, calls::skips),
+				jobs.schedule("billing", "a", SELDOM, calls::waits),
+				jobs.schedule("billing", "b", SELDOM, calls::mayRepeat),
+				jobs.schedule("billing", "c", SELDOM, calls::atRate))) {
+			jobs.runAndWait(job.name(), TestTimeouts.LIMIT);
+		}
+		assertThat(this.warnings.messages()).filteredOn((line) -> line.startsWith("A job with a key calls"))
+			.singleElement()
+			.asString()
+			.contains("atRate", "remove the annotation");
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "BOOT", "THREAD_PER_RUN" })
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void taskThatRunsOnceIsNotReported(Setup setup) {
+		Instance instance = this.deployment.start(setup, (context) -> context.register(Calls.class), this.probe);
 		instance.context()
 			.getBean(TaskScheduler.class)
 			.schedule(instance.context().getBean(Calls.class)::skips, Instant.EPOCH);

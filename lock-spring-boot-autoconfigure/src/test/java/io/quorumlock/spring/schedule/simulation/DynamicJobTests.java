@@ -7,6 +7,7 @@ import java.util.List;
 import io.quorumlock.LockName;
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.job.ScheduledJob;
+import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.stored.JobStatus;
@@ -95,6 +96,7 @@ class DynamicJobTests extends AbstractScenarioTests {
 		this.deployment.runTo("08:21");
 		assertThat(instance.errors()).hasSize(2).allMatch(Work.Failure.class::isInstance);
 		assertThat(instance.outcomes("billing@a")).containsExactly(Outcome.FAILED, Outcome.FAILED);
+		assertThat(instance.log()).anyMatch((line) -> line.startsWith("INFO Job billing@a has failed"));
 	}
 
 	@Test
@@ -121,6 +123,36 @@ class DynamicJobTests extends AbstractScenarioTests {
 		instances.forEach((instance) -> schedule(instance, "a", cron("0 5/10 * * * *")));
 		this.deployment.runTo("08:31");
 		assertThat(this.deployment.dueTimes("a")).containsExactly(at("08:10"), at("08:25"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2 })
+	void runThatWaitsForAThreadOutlivesItsSchedule(int count) {
+		this.deployment.takes((run) -> run.what().startsWith("long") ? minutes(2) : seconds(1));
+		List<Instance> instances = this.deployment.start(count, SchedulesEarly.class);
+		instances.forEach((instance) -> schedule(instance, "long " + instance, cron("0 9 8 * * *")));
+		this.deployment.runTo("08:10:30");
+		instances.forEach((instance) -> schedule(instance, "a", cron("0 10,25 * * * *")));
+		this.deployment.runTo("08:26");
+		assertThat(this.deployment.dueTimes("a")).containsExactly(at("08:10"), at("08:25"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "lock.enabled=true", "lock.enabled=false" })
+	void periodThatATaskSetsForItselfCountsFromItsRun(String property) {
+		Instance instance = this.deployment.start(Plain.class, property, "pool-size=3");
+		instance.run(() -> scheduleAgainAndAgain(instance, 1));
+		this.deployment.runTo("08:10");
+		assertThat(this.deployment.executions())
+			.extracting((run) -> Duration.between(START, run.startedAt()).toMinutes())
+			.containsExactly(0L, 2L, 5L, 9L);
+	}
+
+	private static void scheduleAgainAndAgain(Instance instance, int delay) {
+		instance.jobs().schedule("billing", periodic(minutes(delay), false, Duration.ZERO), () -> {
+			scheduleAgainAndAgain(instance, delay + 1);
+			instance.bean(Work.class).perform("a");
+		});
 	}
 
 	@Test
@@ -250,6 +282,17 @@ class DynamicJobTests extends AbstractScenarioTests {
 		assertThat(instance.bean(JobCoordinator.class).status()).hasSize(1);
 	}
 
+	@Test
+	void idOfAScheduledMethodIsRefusedInEitherOrder() {
+		Instance late = this.deployment.start(Reports.class);
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> late.jobs().schedule("report", EVERY_TEN_MINUTES, Thread::yield))
+			.withMessageContaining("Pass another name");
+		assertThatExceptionOfType(InvalidAnnotationException.class)
+			.isThrownBy(() -> this.deployment.start(SchedulesItsId.class))
+			.withMessageContaining("Pass another name");
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "70, true", "91, false" })
 	void stateStaysWhileTheJobIsScheduledAndIsRemovedLater(int daysWithoutJob, boolean isKept) {
@@ -292,6 +335,15 @@ class DynamicJobTests extends AbstractScenarioTests {
 	}
 
 	static class Plain extends JobBean {
+
+	}
+
+	static class SchedulesItsId extends Reports implements InitializingBean {
+
+		@Override
+		public void afterPropertiesSet() {
+			this.jobs.schedule("report", EVERY_TEN_MINUTES, Thread::yield);
+		}
 
 	}
 

@@ -1,8 +1,11 @@
 package io.quorumlock.spring.schedule.simulation;
 
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 
+import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
@@ -11,6 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -48,25 +52,73 @@ class TasksFromCodeTests extends AbstractScenarioTests {
 		assertThat(this.deployment.dueTimes("b")).contains(at("08:06"));
 	}
 
-	@Test
-	void noThreadWaitsWhileAnotherInstanceRunsTheSameTask() {
-		this.deployment.takes("a", seconds(50));
+	@ParameterizedTest
+	@ValueSource(strings = { "08:15:01", "08:16:01" })
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void noThreadWaitsWhileAnotherInstanceRunsATask(String time) {
+		this.deployment.takes("a", seconds(100));
 		List<Instance> instances = this.deployment.start(2, ThreeTasks.class);
 		this.deployment.runTo("08:14");
 		Instance idle = other(instances, this.deployment.runUntilNext("a").instance());
-		idle.run(() -> idle.bean(TaskScheduler.class)
-			.schedule(() -> idle.bean(Work.class).perform("other"), this.deployment.now().plusSeconds(1)));
-		assertThat(this.deployment.runUntilNext("other").startedAt()).isBefore(at("08:15:02"));
+		idle.run(() -> idle.bean(TaskScheduler.class).schedule(() -> idle.bean(Work.class).perform("other"), at(time)));
+		assertThat(this.deployment.runUntilNext("other").startedAt()).isBefore(at(time).plusSeconds(1));
 	}
 
 	@Test
-	void waitingTaskDoesNotHoldUpAShutdown() {
+	void taskWaitsForARunThatHasOvertakenIt() {
+		// The idle instance leaves b to the runner of a, and begins c before a has
+		// returned
+		this.deployment.takes("a", seconds(119));
+		this.deployment.takes("after a", seconds(5));
+		this.deployment.takes("c", seconds(30));
+		this.deployment.start(2, ThreeTasks.class, "after=true");
+		this.deployment.runTo("08:09");
+		assertThat(this.deployment.executions()).extracting(Execution::what).containsExactly("a", "after a", "c", "b");
+		assertThat(warnings()).isEmpty();
+	}
+
+	@Test
+	void taskThatWasLeftToADeadInstanceIsReported() {
+		this.deployment.takes("a", minutes(3));
+		this.deployment.start(2, ThreeTasks.class);
+		Instance runner = this.deployment.runUntilNext("a").instance();
+		this.deployment.runTo("08:07:30");
+		assertThat(warnings()).isEmpty();
+		runner.kill();
+		this.deployment.runTo("08:09");
+		assertThat(warnings()).singleElement(InstanceOfAssertFactories.STRING).contains("no instance has run");
+	}
+
+	@Test
+	void waitingTaskEndsAtAShutdown() {
 		this.deployment.takes("a", minutes(9));
-		List<Instance> instances = this.deployment.start(2, ThreeTasks.class);
-		Instance waiting = other(instances, this.deployment.runUntilNext("a").instance());
+		Instance instance = this.deployment.start(ThreeTasks.class, "pool-size=3");
 		this.deployment.runTo("08:06:30");
-		waiting.stop();
-		assertThat(waiting.endedAt()).isBefore(at("08:06:35"));
+		instance.stop();
+		assertThat(this.deployment.executions()).extracting(Execution::what).containsExactly("a");
+		assertThat(instance.errors()).allMatch(Work.Failure.class::isInstance);
+	}
+
+	@Test
+	void laterRunDoesNotHideALostTick() {
+		Instance instance = this.deployment.start(Frequent.class);
+		this.deployment.runTo("08:00:08");
+		Lease lease = instance.call(() -> instance.bean(LockManager.class).acquire(LeaseRequest.of("report")));
+		this.deployment.runTo("08:00:11");
+		instance.run(lease::close);
+		this.deployment.runTo("08:00:30");
+		assertThat(this.deployment.dueTimes("report")).contains(at("08:00:15")).doesNotContain(at("08:00:10"));
+		assertThat(warnings()).filteredOn((line) -> line.contains("no instance has run")).hasSize(1);
+	}
+
+	@Test
+	void frequentTaskThatInstancesShareIsNotReported() {
+		this.deployment.setLargestSkew(Duration.ofMillis(300));
+		this.deployment.takes((run) -> Duration.ofMillis(this.deployment.random().nextLong(1, 8000)));
+		this.deployment.start(3, Frequent.class);
+		this.deployment.runTo("08:03");
+		assertThat(this.deployment.executions()).hasSizeGreaterThan(15);
+		assertThat(warnings()).isEmpty();
 	}
 
 	@Test
@@ -103,16 +155,33 @@ class TasksFromCodeTests extends AbstractScenarioTests {
 			.toList();
 	}
 
+	static class Frequent extends SpringSchedulerTests.InCode {
+
+		@Autowired
+		private ApplicationContext beans;
+
+		@Override
+		public void configureTasks(ScheduledTaskRegistrar registrar) {
+			registrar.addCronTask(this.beans.getBean(Frequent.class)::report, "0/5 * * * * *");
+		}
+
+	}
+
 	/** Three tasks set their tenant, a minute apart, and call the same method. */
 	static class ThreeTasks extends JobBean implements SchedulingConfigurer {
 
 		private final ThreadLocal<String> tenant = new ThreadLocal<>();
+
+		private final Set<String> billed = new HashSet<>();
 
 		@Autowired
 		private ApplicationContext context;
 
 		@Value("${own-trigger:false}")
 		private boolean ownTrigger;
+
+		@Value("${after:false}")
+		private boolean worksAfterTheCall;
 
 		@Override
 		public void configureTasks(ScheduledTaskRegistrar registrar) {
@@ -129,10 +198,14 @@ class TasksFromCodeTests extends AbstractScenarioTests {
 		private void billAs(String name) {
 			this.tenant.set(name);
 			this.context.getBean(ThreeTasks.class).bill();
+			if (this.worksAfterTheCall && this.billed.remove("a")) {
+				this.work.perform("after a");
+			}
 		}
 
 		@DistributedLock("billing")
 		void bill() {
+			this.billed.add(this.tenant.get());
 			this.work.perform(this.tenant.get());
 		}
 

@@ -11,8 +11,8 @@ import io.quorumlock.LockName;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.job.ScheduledJob;
 import io.quorumlock.job.ScheduledRun;
-import io.quorumlock.spring.schedule.run.DynamicJob;
 import io.quorumlock.spring.schedule.run.DynamicJobScheduler;
+import io.quorumlock.spring.schedule.run.UncoordinatedDynamicJob;
 import io.quorumlock.spring.schedule.scheduler.LastConfigurer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +37,7 @@ public final class UnlockedJobs implements Jobs, SmartInitializingSingleton {
 	public UnlockedJobs(ConfigurableApplicationContext context, Consumer<LockName> check) {
 		this.context = context;
 		this.dynamicJobs = new DynamicJobScheduler(context,
-				(name, trigger, work) -> DynamicJob.uncoordinated(name, work), check);
+				(name, trigger, work) -> new UncoordinatedDynamicJob(name, work), check);
 		context.addApplicationListener(this.dynamicJobs);
 	}
 

@@ -202,7 +202,9 @@ public final class JobPoller {
 		boolean isSubmitted = false;
 		try {
 			TaskHandle handle = this.job.origin().handle();
-			isSubmitted = handle != null && handle.call(TaskCallReason.CATCH_UP, () -> on(PollEvent.EXTRA_CALL_ENDED));
+			// The call of a task that is replaced meanwhile is dropped without an answer
+			isSubmitted = handle != null && handle.call(TaskCallReason.CATCH_UP,
+					() -> on(handle.isRepeating() ? PollEvent.EXTRA_CALL_ENDED : PollEvent.EXTRA_CALL_REJECTED));
 		}
 		finally {
 			if (!isSubmitted) {

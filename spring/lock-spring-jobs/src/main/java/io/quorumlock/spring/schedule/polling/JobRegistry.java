@@ -84,7 +84,7 @@ public final class JobRegistry {
 		}
 		boolean isPrototype = isPrototype(method.bean());
 		if (!isPrototype && former == null && !this.ambiguous.contains(job.method())) {
-			requireUniqueName(job, method.method());
+			requireUniqueName(job, lock, method.method());
 			Declaration declaration = new Declaration(job, lock, method);
 			this.declarations.put(TaskOwner.key(method.bean(), method.method()), declaration);
 			return put(declaration);
@@ -120,13 +120,15 @@ public final class JobRegistry {
 
 	/**
 	 * Adds a dynamic job, which must not exist yet.
-	 * @throws IllegalArgumentException if a method has the name of its group
+	 * @throws IllegalArgumentException if the job of a method has its id, or the name of
+	 * its group
 	 */
 	public synchronized JobPoller addDynamic(DynamicJobName name, JobTrigger trigger, DynamicTask task) {
 		for (JobPoller other : this.jobs.values()) {
-			Assert.isTrue(!other.job().name().equals(name.group()),
-					() -> "The job of " + other.job().definition().method() + " already has the name '" + name.group()
-							+ "'. Pass another name to Jobs.schedule()");
+			boolean isItsId = other.job().definition().isEnabled() && other.job().repository().id().equals(name.id());
+			Assert.isTrue(!isItsId && !other.job().name().equals(name.group()),
+					() -> "The job of " + other.job().definition().method() + " already has the name or id '"
+							+ name.group() + "'. Pass another name to Jobs.schedule()");
 		}
 		JobGroup group = this.dynamicJobs.group(name.group());
 		JobPoller poller = this.factory.ofDynamicJob(name, group, trigger, task, this.listeners);
@@ -218,7 +220,13 @@ public final class JobRegistry {
 		}
 	}
 
-	private void requireUniqueName(JobDefinition job, Method method) {
+	private void requireUniqueName(JobDefinition job, JobLock lock, Method method) {
+		String id = (job.isEnabled() && job.explicitName() == null) ? lock.name() : null;
+		if (id != null && this.dynamicJobs.find(id) != null) {
+			throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(method.getDeclaringClass(), method,
+					"its job has the id \"" + id + "\", and so has a job of Jobs.schedule()",
+					"Pass another name to Jobs.schedule(), or remove @Scheduled")));
+		}
 		for (JobPoller other : all()) {
 			if (other.job().group().equals(job.name())) {
 				throw new InvalidAnnotationException(List.of(InvalidAnnotation.of(method.getDeclaringClass(), method,

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
@@ -15,9 +17,11 @@ import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
 import io.quorumlock.spring.schedule.stored.SavedRun;
+import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.RunKind;
+import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -69,6 +73,12 @@ public final class JobState {
 
 	/** Whether the runs may be missing under one of the job's keys, or on some nodes. */
 	private volatile boolean uncopied;
+
+	/** A time of a former schedule that was due when that schedule was replaced. */
+	private volatile Schedule.@Nullable Tick owed;
+
+	/** Whether this job has had a problem since its last success. */
+	private final AtomicBoolean failing = new AtomicBoolean();
 
 	private volatile Duration clockLead = Duration.ZERO;
 
@@ -229,10 +239,11 @@ public final class JobState {
 	 * whether it is the first since the last success, and should therefore be logged.
 	 */
 	public boolean recordFailure() {
-		return !this.group.failing().getAndSet(true);
+		return !this.failing.getAndSet(true) && !this.group.failing().getAndSet(true);
 	}
 
 	public void recordSuccess() {
+		this.failing.set(false);
 		this.group.failing().set(false);
 	}
 
@@ -330,7 +341,22 @@ public final class JobState {
 	/** Returns the timing for the schedules of one call. */
 	public JobTiming timing(JobDefinition scheduled, JobView seen) {
 		Instant since = this.origin.inForceSince(seen.last());
-		return new JobTiming(scheduled, runKind(), scheduled.runsThatCount(seen), since, now());
+		Schedule former = this.owed;
+		JobDefinition job = (former == null || !scheduled.isEnabled()) ? scheduled
+				: scheduled.with(Stream.concat(scheduled.schedules().stream(), Stream.of(former)).toList());
+		return new JobTiming(job, runKind(), scheduled.runsThatCount(seen), since, now());
+	}
+
+	/**
+	 * Lets the run that is due now outlive the cron expression, which is about to be
+	 * replaced. The run may only be waiting for a thread. Its time stays one of the job's
+	 * times, and has no effect once a run has covered it.
+	 */
+	public void keepDueRun() {
+		DueRun due = timing(view()).due(TaskCallReason.CATCH_UP);
+		if (due != null && definition().schedules().stream().noneMatch(Schedule::isRelative)) {
+			this.owed = new Schedule.Tick(due.run().dueAt(), null);
+		}
 	}
 
 	private record HeldView(JobView view, FencingToken token, long seenAt) {

@@ -90,7 +90,7 @@ public enum PollEvent {
 	/** A poll has failed. */
 	POLL_FAILED,
 
-	/** The scheduler has not accepted the extra call. */
+	/** The scheduler has not accepted the extra call, or its task was cancelled. */
 	EXTRA_CALL_REJECTED,
 
 	/** The extra call has returned or thrown. */

@@ -10,12 +10,16 @@ import io.quorumlock.spring.schedule.scheduler.JobTrigger;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.timing.DynamicJobName;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A dynamic job that runs once for all instances. Each of its calls takes the same way as
  * the scheduler's call of an annotated method, through a {@link ScheduledCall}.
  */
 final class CoordinatedDynamicJob implements DynamicJob, DynamicTask {
+
+	private static final Logger logger = LoggerFactory.getLogger(CoordinatedDynamicJob.class);
 
 	private final DynamicJobName name;
 
@@ -44,6 +48,7 @@ final class CoordinatedDynamicJob implements DynamicJob, DynamicTask {
 
 	@Override
 	public void scheduledWith(TaskHandle handle) {
+		this.poller.job().keepDueRun();
 		origin().follow(handle);
 		this.coordinator.scheduleChanged(this.poller);
 	}
@@ -53,7 +58,20 @@ final class CoordinatedDynamicJob implements DynamicJob, DynamicTask {
 		TaskCall taskCall = Objects.requireNonNull(TaskCall.current());
 		ScheduledCall call = this.coordinator.newCall(this.poller, origin().claim(taskCall.handle()), taskCall);
 		this.locks.runJob(this.name.lock(), (unscheduled, scheduled) -> JobLeaseSource.of(call, unscheduled, scheduled),
-				this.work);
+				this::work);
+	}
+
+	private void work() {
+		try {
+			this.work.run();
+		}
+		catch (RuntimeException | Error ex) {
+			// The scheduler's error handler gets the exception, but cannot name the key
+			logger.atInfo()
+				.addKeyValue("job", this.name.name())
+				.log("{} has failed with {}", this, ex.getClass().getName());
+			throw ex;
+		}
 	}
 
 	@Override

@@ -31,7 +31,7 @@ public final class CoordinatedJobSupport implements JobSupport {
 
 	private final Supplier<JobCoordinator> coordinator;
 
-	private final UnseenTaskWarning unseenTasks = new UnseenTaskWarning();
+	private final SkippingCallCheck skippingCalls = new SkippingCallCheck();
 
 	public CoordinatedJobSupport(JobDefinitionReader reader, Supplier<JobCoordinator> coordinator) {
 		this.reader = reader;
@@ -68,7 +68,7 @@ public final class CoordinatedJobSupport implements JobSupport {
 
 	@Override
 	public void checkSkippingCall(MethodCall call) {
-		this.unseenTasks.check(call);
+		this.skippingCalls.check(call);
 	}
 
 	@Override

@@ -1,7 +1,12 @@
 package io.quorumlock.spring.schedule.run;
 
+import java.util.concurrent.Future;
+
 import io.quorumlock.spring.schedule.scheduler.JobTrigger;
 import io.quorumlock.spring.schedule.timing.DynamicJobName;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.scheduling.TaskScheduler;
 
 /**
  * What the scheduler calls for a job of {@code Jobs.schedule}. The object lasts until the
@@ -9,29 +14,20 @@ import io.quorumlock.spring.schedule.timing.DynamicJobName;
  */
 public interface DynamicJob extends Runnable {
 
+	/**
+	 * Passes the job to a scheduler.
+	 * @return the future, or {@code null} if the trigger has no further time
+	 */
+	default @Nullable Future<?> start(TaskScheduler scheduler, JobTrigger trigger) {
+		return trigger.start(scheduler, this);
+	}
+
 	/** Learns of a new trigger that no scheduler has been given. */
 	default void declare(JobTrigger trigger) {
 	}
 
 	/** Learns that the application has cancelled the job. */
 	default void cancelled() {
-	}
-
-	/** Returns a job that runs on every instance. */
-	static DynamicJob uncoordinated(DynamicJobName name, Runnable work) {
-		return new DynamicJob() {
-
-			@Override
-			public void run() {
-				work.run();
-			}
-
-			@Override
-			public String toString() {
-				return "Job " + name.name();
-			}
-
-		};
 	}
 
 	/** Creates the jobs, with or without locks. */

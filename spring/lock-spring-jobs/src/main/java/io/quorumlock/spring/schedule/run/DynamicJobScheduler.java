@@ -96,7 +96,7 @@ public final class DynamicJobScheduler implements ApplicationListener<ContextClo
 		try {
 			entry.cancelFuture();
 			if (this.scheduler != null) {
-				entry.future = entry.trigger.start(this.scheduler, entry.job);
+				entry.future = entry.job.start(this.scheduler, entry.trigger);
 			}
 			else {
 				entry.job.declare(entry.trigger);

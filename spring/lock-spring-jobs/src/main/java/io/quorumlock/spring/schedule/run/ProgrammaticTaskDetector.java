@@ -121,7 +121,8 @@ final class ProgrammaticTaskDetector {
 				}
 				DistributedLock lock = AnnotationLookup.find(DistributedLock.class, type, method);
 				boolean maySkip = lock != null && lock.onContention() == OnContention.SKIP;
-				return new SkippedTickHandler(poller, this.time, this.application, maySkip ? null : this.lostTicks);
+				return new SkippedTickHandler(poller, this.time, this.application,
+						maySkip ? null : new LostTickWarning(poller, this.time, this.application, this.lostTicks));
 			});
 	}
 
@@ -150,7 +151,8 @@ final class ProgrammaticTaskDetector {
 			.addKeyValue("job", job.name())
 			.log("A task that was registered in code calls {}, which therefore runs on every instance, one after the "
 					+ "other. To run it once for each scheduled time, pass the task to Jobs.schedule() instead, with a "
-					+ "key for each tenant or other piece of work", job.method());
+					+ "key for each tenant or other piece of work. The job takes a lock itself, so remove the method's "
+					+ "annotation unless other callers need it", job.method());
 	}
 
 	/** The latest call of a method by one task. */

@@ -76,6 +76,11 @@ public record RunHistory(List<HistoryEntry> runs, boolean isOfNewerVersion) {
 			.collect(Collectors.joining("\n"));
 	}
 
+	/** Returns whether the history has all runs that have begun since a time. */
+	public boolean reachesBackTo(Instant time) {
+		return this.runs.size() < LENGTH || !this.runs.get(this.runs.size() - 1).startedAt().isAfter(time);
+	}
+
 	public RunHistory add(HistoryEntry latest) {
 		return with(Stream.concat(Stream.of(latest), this.runs.stream()));
 	}

@@ -23,9 +23,8 @@ public record RunsOfTask(Schedule.@Nullable Cron cron) {
 	JobView in(JobView view, Instant time) {
 		List<HistoryEntry> all = view.history().runs();
 		SavedRun.Last last = view.last();
-		if (all.size() == RunHistory.LENGTH && all.get(all.size() - 1).startedAt().isAfter(time)) {
-			// The history no longer reaches back to this time. An instance that has begun
-			// so many later runs has also been called for it
+		if (!view.history().reachesBackTo(time)) {
+			// An instance that has begun so many later runs was also called for this time
 			return view;
 		}
 		List<HistoryEntry> own = all.stream().filter((run) -> includes(run.dueAt(), time)).toList();

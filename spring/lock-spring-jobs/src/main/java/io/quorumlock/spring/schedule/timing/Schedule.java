@@ -365,6 +365,24 @@ public sealed interface Schedule {
 			return (this.own != null) ? this.own.in(view, this.at) : view;
 		}
 
+		/**
+		 * Returns {@code false} if the history proves that no run has begun for this
+		 * time, and that no earlier run of the task has lasted until then.
+		 */
+		public boolean mayHaveHadRun(JobView view) {
+			if (!view.history().reachesBackTo(this.at)) {
+				return true;
+			}
+			// Without a cron expression, any run may be the task's own
+			JobView ofTask = (this.own != null && this.own.cron() != null) ? runsThatCount(view) : view;
+			return ofTask.history().runs().stream().anyMatch((run) -> {
+				Duration duration = run.duration();
+				return run.dueAt().equals(this.at) || (run.dueAt().isBefore(this.at)
+						&& ((duration != null) ? !run.startedAt().plus(duration).isBefore(this.at.minus(TOLERANCE))
+								: run.equals(view.latestRun())));
+			});
+		}
+
 		@Override
 		public @Nullable Instant next(SavedRun.Last last, Instant now) {
 			return this.at.isAfter(covered(last, now)) ? this.at : null;
