@@ -41,6 +41,9 @@ public final class ScheduleRecorder {
 
 	static final String KEY = "schedule";
 
+	/** The marker that is saved as the schedule during a rolling update from ShedLock. */
+	private static final String BESIDE_SHEDLOCK = "shedlock";
+
 	private final JobStateRepository repository;
 
 	private final JobDefinition job;
@@ -89,6 +92,11 @@ public final class ScheduleRecorder {
 	}
 
 	private ScheduleInForce started(@Nullable ScheduleInForce inForce) {
+		if (this.job.isBesideShedLock()) {
+			// The first instance without ShedLock then finds a changed schedule, and does
+			// not catch up the times for which old instances have saved no run
+			return new ScheduleInForce(new ScheduleInForce.Entry(BESIDE_SHEDLOCK, this.startedAt, false), null);
+		}
 		String schedule = this.job.isEnabled() ? ShortDigest.of(this.job.signature() + " " + this.lock.lock())
 				: ScheduleInForce.DISABLED;
 		return ScheduleInForce.after(inForce, schedule, this.startedAt,

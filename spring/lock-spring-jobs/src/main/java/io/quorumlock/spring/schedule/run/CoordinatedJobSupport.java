@@ -5,7 +5,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
+import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.CallLeaseSource;
@@ -18,6 +20,8 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -26,6 +30,8 @@ import org.springframework.util.function.SingletonSupplier;
  * beans.
  */
 public final class CoordinatedJobSupport implements JobSupport {
+
+	private static final String SHEDLOCK = "net.javacrumbs.shedlock.spring.annotation.SchedulerLock";
 
 	private final JobDefinitionReader reader;
 
@@ -42,6 +48,12 @@ public final class CoordinatedJobSupport implements JobSupport {
 	public @Nullable MethodJob read(Class<?> type, Method method, OnMissed onMissed,
 			Consumer<InvalidAnnotation> mistakes) {
 		JobDefinition definition = this.reader.read(type, method, onMissed, mistakes);
+		if (definition != null && MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(SHEDLOCK)) {
+			// A leader still catches up the times since its own start, or each change of
+			// the leader could lose a run
+			boolean hasRole = AnnotationLookup.find(LeaderOnly.class, type, method) != null;
+			definition = definition.besideShedLock(hasRole ? onMissed : OnMissed.SKIP);
+		}
 		return (definition != null) ? new CoordinatedJob(definition, this.coordinator) : null;
 	}
 

@@ -22,8 +22,15 @@ import org.jspecify.annotations.Nullable;
  * {@code null} if there is none
  * @param schedules the repeating schedules. The list is empty if the cron is disabled
  * @param onMissed what to do if no instance has run the method at a scheduled time
+ * @param isBesideShedLock whether instances that have only ShedLock may run the method
+ * too. They save no runs, so a time without a saved run need not have been missed
  */
-public record JobDefinition(String method, @Nullable String explicitName, List<Schedule> schedules, OnMissed onMissed) {
+public record JobDefinition(String method, @Nullable String explicitName, List<Schedule> schedules, OnMissed onMissed,
+		boolean isBesideShedLock) {
+
+	public JobDefinition(String method, @Nullable String explicitName, List<Schedule> schedules, OnMissed onMissed) {
+		this(method, explicitName, schedules, onMissed, false);
+	}
 
 	/** Returns the name under which logs, meters and the endpoint show the job. */
 	public String name() {
@@ -58,7 +65,12 @@ public record JobDefinition(String method, @Nullable String explicitName, List<S
 	}
 
 	public JobDefinition with(List<Schedule> others) {
-		return new JobDefinition(this.method, this.explicitName, others, this.onMissed);
+		return new JobDefinition(this.method, this.explicitName, others, this.onMissed, this.isBesideShedLock);
+	}
+
+	/** Returns this job as it is during a rolling update from ShedLock. */
+	public JobDefinition besideShedLock(OnMissed meanwhile) {
+		return new JobDefinition(this.method, this.explicitName, this.schedules, meanwhile, true);
 	}
 
 	public String describe() {
