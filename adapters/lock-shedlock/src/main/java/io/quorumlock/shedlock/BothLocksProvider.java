@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
+import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import net.javacrumbs.shedlock.core.ClockProvider;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * provider. The former lock is always taken second, so that only one of the new instances
  * asks for it.
  */
-final class BothLocksProvider implements LockProvider {
+public final class BothLocksProvider implements LockProvider {
 
 	/**
 	 * How long a job keeps the former lock at least. Old instances save no runs, so only
@@ -34,6 +35,11 @@ final class BothLocksProvider implements LockProvider {
 	private final LockProvider legacy;
 
 	private final Function<LockName, @Nullable JobDefinition> jobs;
+
+	/** Creates a provider for an application without ShedLock's annotations. */
+	public BothLocksProvider(LockManager manager, LockProvider legacy) {
+		this(new QuorumLockProvider(manager), legacy, (name) -> null);
+	}
 
 	BothLocksProvider(LockProvider leases, LockProvider legacy, Function<LockName, @Nullable JobDefinition> jobs) {
 		this.leases = leases;

@@ -1,6 +1,7 @@
 package io.quorumlock.shedlock;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
@@ -44,16 +45,16 @@ public final class ShedLockJobRegistrar implements SmartInitializingSingleton {
 
 	private final JobCoordinator coordinator;
 
-	private final OnMissed onMissed;
+	private final boolean takesBothLocks;
 
 	private final Map<LockName, JobDefinition> jobs = new ConcurrentHashMap<>();
 
 	public ShedLockJobRegistrar(ConfigurableListableBeanFactory beanFactory,
-			ExtendedLockConfigurationExtractor annotations, JobCoordinator coordinator, OnMissed onMissed) {
+			ExtendedLockConfigurationExtractor annotations, JobCoordinator coordinator, boolean takesBothLocks) {
 		this.beanFactory = beanFactory;
 		this.annotations = annotations;
 		this.coordinator = coordinator;
-		this.onMissed = onMissed;
+		this.takesBothLocks = takesBothLocks;
 	}
 
 	@Override
@@ -74,10 +75,11 @@ public final class ShedLockJobRegistrar implements SmartInitializingSingleton {
 			return Stream.empty();
 		}
 		Class<?> type = ClassUtils.getUserClass(AopUtils.getTargetClass(bean));
-		return MethodIntrospector.selectMethods(type, (MetadataLookup<LockName>) (method) -> lock(bean, method))
-			.entrySet()
-			.stream()
-			.map((found) -> new LockedMethod(found.getValue(), type, new BeanMethod(name, found.getKey())));
+		return MethodIntrospector
+			.selectMethods(type,
+					(MetadataLookup<LockedMethod>) (method) -> lockedMethod(bean, type, new BeanMethod(name, method)))
+			.values()
+			.stream();
 	}
 
 	/**
@@ -90,15 +92,16 @@ public final class ShedLockJobRegistrar implements SmartInitializingSingleton {
 			.anyMatch((advisor) -> advisor.getAdvice().getClass().getName().startsWith("net.javacrumbs.shedlock."));
 	}
 
-	private @Nullable LockName lock(Object bean, Method method) {
-		if (method.getParameterCount() > 0) {
+	private @Nullable LockedMethod lockedMethod(Object bean, Class<?> type, BeanMethod method) {
+		if (method.method().getParameterCount() > 0) {
 			// A method with parameters is not scheduled, and its lock name may depend on
 			// an argument
 			return null;
 		}
 		try {
-			return this.annotations.getLockConfiguration(bean, method, new Object[0])
-				.map((lock) -> QuorumLockProvider.lockName(lock.getName()))
+			return this.annotations.getLockConfiguration(bean, method.method(), new Object[0])
+				.map((lock) -> new LockedMethod(QuorumLockProvider.lockName(lock.getName()), lock.getLockAtLeastFor(),
+						type, method))
 				.orElse(null);
 		}
 		catch (RuntimeException ex) {
@@ -114,13 +117,13 @@ public final class ShedLockJobRegistrar implements SmartInitializingSingleton {
 			// The interceptor of that annotation already decides whether the job is due
 			return;
 		}
-		JobDefinition job = schedules.read(found.type(), method, this.onMissed, (mistake) -> {
+		JobDefinition declared = schedules.read(found.type(), method, OnMissed.RUN, (mistake) -> {
 			// Spring has accepted the schedule, so a mistake only means that the method
 			// is not a job
 		});
-		if (job != null) {
+		if (declared != null) {
+			JobDefinition job = this.takesBothLocks ? declared.besideShedLock(OnMissed.SKIP) : declared;
 			this.coordinator.add(job, JobLock.of(found.lock(), false), found.method());
-
 			this.jobs.put(found.lock(), job);
 		}
 	}
@@ -151,7 +154,7 @@ public final class ShedLockJobRegistrar implements SmartInitializingSingleton {
 	/**
 	 * A method that ShedLock locks.
 	 */
-	private record LockedMethod(LockName lock, Class<?> type, BeanMethod method) {
+	private record LockedMethod(LockName lock, Duration lockAtLeastFor, Class<?> type, BeanMethod method) {
 	}
 
 }

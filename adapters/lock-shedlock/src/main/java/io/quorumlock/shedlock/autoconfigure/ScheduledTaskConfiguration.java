@@ -1,7 +1,6 @@
 package io.quorumlock.shedlock.autoconfigure;
 
 import io.quorumlock.LockManager;
-import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.shedlock.QuorumLockProvider;
 import io.quorumlock.shedlock.ShedLockJobRegistrar;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
@@ -29,7 +28,7 @@ class ScheduledTaskConfiguration {
 	@Bean
 	ShedLockJobRegistrar shedLockScheduledTasks(ConfigurableListableBeanFactory beanFactory,
 			ExtendedLockConfigurationExtractor annotations, JobCoordinator coordinator) {
-		return new ShedLockJobRegistrar(beanFactory, annotations, coordinator, OnMissed.RUN);
+		return new ShedLockJobRegistrar(beanFactory, annotations, coordinator, false);
 	}
 
 	@Bean

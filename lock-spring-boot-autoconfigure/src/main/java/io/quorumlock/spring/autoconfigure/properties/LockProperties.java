@@ -158,9 +158,10 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	/**
 	 * Settings for migrating from ShedLock.
 	 *
-	 * @param also Whether methods with ShedLock's annotation also take their lock from
-	 * the application's own LockProvider. Enable it during a migration, while instances
-	 * without this library are still running. Requires the module 'lock-shedlock'.
+	 * @param also Whether each ShedLock lock, of an annotation or in code, is taken both
+	 * from this library and from the application's own LockProvider. Enable it during a
+	 * migration, while instances without this library are still running. Requires the
+	 * module 'lock-shedlock'.
 	 */
 	public record Shedlock(@DefaultValue("false") boolean also) {
 	}
