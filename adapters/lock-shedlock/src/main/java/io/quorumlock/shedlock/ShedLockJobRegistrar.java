@@ -125,6 +125,7 @@ public final class ShedLockJobRegistrar implements SmartInitializingSingleton {
 			JobDefinition job = this.takesBothLocks ? declared.besideShedLock(OnMissed.SKIP) : declared;
 			this.coordinator.add(job, JobLock.of(found.lock(), false), found.method());
 			this.jobs.put(found.lock(), job);
+			IgnoredMinimumCheck.check(job, found.lockAtLeastFor());
 		}
 	}
 
