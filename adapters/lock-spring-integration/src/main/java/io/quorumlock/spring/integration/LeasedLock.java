@@ -10,6 +10,7 @@ import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.internal.LibraryRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,7 +19,10 @@ import org.springframework.integration.support.locks.DistributedLock;
 
 /**
  * A Spring Integration lock that is backed by a lease. The threads of this process first
- * compete for a {@link LocalLock}, and only its holder acquires the lease.
+ * compete for a {@link LocalLock}, and only its holder acquires the lease. During a
+ * rolling update, that thread then takes the {@link FormerLock} too. The lease comes
+ * first because it is renewed, whereas the former lock could expire during the wait for
+ * the lease.
  */
 final class LeasedLock implements DistributedLock {
 
@@ -36,12 +40,15 @@ final class LeasedLock implements DistributedLock {
 
 	private final LocalLock local = new LocalLock();
 
+	private final @Nullable FormerLock former;
+
 	/** The lease while the lock is held. Guarded by the local lock. */
 	private @Nullable Lease lease;
 
 	LeasedLock(LockName name, LockPool pool) {
 		this.name = name;
 		this.pool = pool;
+		this.former = (pool.former != null) ? new FormerLock(pool.former, name.keys().get(0)) : null;
 	}
 
 	@Override
@@ -56,19 +63,20 @@ final class LeasedLock implements DistributedLock {
 
 	private void lock(LeaseRequest request) {
 		this.local.lock();
-		enter(AcquireStrategy.uninterruptible(() -> acquire(request)));
+		enter(request, AcquireStrategy.uninterruptible(() -> acquire(request)));
 	}
 
 	@Override
 	public void lockInterruptibly() throws InterruptedException {
 		this.local.lockInterruptibly();
-		enter(() -> acquire(LeaseRequest.of(this.name)));
+		LeaseRequest request = LeaseRequest.of(this.name);
+		enter(request, () -> acquire(request));
 	}
 
 	@Override
 	public boolean tryLock() {
 		LeaseRequest request = LeaseRequest.of(this.name);
-		return this.local.tryLock() && enter(AcquireStrategy.uninterruptible(() -> attempt(request)));
+		return this.local.tryLock() && enter(request, AcquireStrategy.uninterruptible(() -> attempt(request)));
 	}
 
 	@Override
@@ -89,14 +97,19 @@ final class LeasedLock implements DistributedLock {
 		if (!this.local.tryLock(Duration.ofNanos(waitNanos))) {
 			return false;
 		}
-		return enter(() -> {
-			long left = waitNanos - (this.pool.ticker.nanos() - start);
-			return acquire(request, Duration.ofNanos(Math.max(0, left)));
-		});
+		return enter(request, () -> acquire(request, left(Duration.ofNanos(waitNanos), start)));
+	}
+
+	private Duration left(Duration wait, long start) {
+		return Duration.ofNanos(Math.max(0, wait.toNanos() - (this.pool.ticker.nanos() - start)));
 	}
 
 	private @Nullable Lease attempt(LeaseRequest request) throws InterruptedException {
-		return this.pool.manager.tryAcquire(request).orElse(null);
+		if (this.former == null) {
+			return this.pool.manager.tryAcquire(request).orElse(null);
+		}
+		Lease first = LibraryRequest.run(() -> this.pool.manager.tryAcquire(LeaseRequest.of(this.name))).orElse(null);
+		return (first != null && this.former.lockAfter(first, Duration.ZERO, request.maxHold())) ? first : null;
 	}
 
 	private Lease acquire(LeaseRequest request) throws InterruptedException {
@@ -109,7 +122,14 @@ final class LeasedLock implements DistributedLock {
 
 	private @Nullable Lease acquire(LeaseRequest request, Duration wait) throws InterruptedException {
 		try {
-			return this.pool.manager.acquire(request.withWaitTime(wait));
+			if (this.former == null) {
+				return this.pool.manager.acquire(request.withWaitTime(wait));
+			}
+			long start = this.pool.ticker.nanos();
+			// Without the mark, the transactions of a JDBC registry would cause a warning
+			Lease first = LibraryRequest
+				.run(() -> this.pool.manager.acquire(LeaseRequest.of(this.name).withWaitTime(wait)));
+			return this.former.lockAfter(first, left(wait, start), request.maxHold()) ? first : null;
 		}
 		catch (LockNotAcquiredException ex) {
 			return null;
@@ -120,11 +140,14 @@ final class LeasedLock implements DistributedLock {
 	 * Acquires the lease, or checks it if this thread already has it. The thread must
 	 * hold the local lock, which is unlocked again if this method fails.
 	 */
-	private <E extends Exception> boolean enter(AcquireStrategy<E> acquisition) throws E {
+	private <E extends Exception> boolean enter(LeaseRequest request, AcquireStrategy<E> acquisition) throws E {
 		boolean entered = false;
 		try {
 			if (this.lease != null) {
 				ensureHeld(this.lease);
+				if (this.former != null) {
+					this.former.lockAgain(request.maxHold());
+				}
 			}
 			else {
 				this.lease = acquisition.acquire();
@@ -145,6 +168,17 @@ final class LeasedLock implements DistributedLock {
 	@Override
 	public void unlock() {
 		Lease ending = requireOwned();
+		try {
+			if (this.former != null) {
+				this.former.unlock();
+			}
+		}
+		finally {
+			unlock(ending);
+		}
+	}
+
+	private void unlock(Lease ending) {
 		if (this.local.holds() > 1) {
 			this.local.unlock();
 			return;

@@ -11,6 +11,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.integration.support.locks.LockRegistry;
 
 /**
  * Keeps one {@link LeasedLock} for each name, for as long as the lock is held or
@@ -22,6 +25,9 @@ final class LockPool {
 	final LockManager manager;
 
 	final Ticker ticker;
+
+	/** The registry of the old instances, or {@code null} outside a rolling update. */
+	final @Nullable LockRegistry<?> former;
 
 	private final Map<LockName, WeakReference<LeasedLock>> locks = new WeakHashMap<>();
 
@@ -39,8 +45,9 @@ final class LockPool {
 	 * Creates an empty pool.
 	 * @param later runs a task after a while, to look for locks whose threads have ended
 	 */
-	LockPool(LockManager manager, Ticker ticker, Executor later) {
+	LockPool(LockManager manager, @Nullable LockRegistry<?> former, Ticker ticker, Executor later) {
 		this.manager = manager;
+		this.former = former;
 		this.ticker = ticker;
 		this.later = later;
 	}

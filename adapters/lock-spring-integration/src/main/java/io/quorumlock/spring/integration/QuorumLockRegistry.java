@@ -1,6 +1,7 @@
 package io.quorumlock.spring.integration;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -9,11 +10,14 @@ import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.ExpirableLockRegistry;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.support.locks.RenewableLockRegistry;
+import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.Assert;
 
 /**
@@ -35,9 +39,11 @@ import org.springframework.util.Assert;
  * Thread-safe.
  */
 public final class QuorumLockRegistry
-		implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock> {
+		implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock>, DisposableBean {
 
 	private static final String DEFAULT_NAME = "spring-integration";
+
+	private static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
 
 	private final String name;
 
@@ -59,12 +65,38 @@ public final class QuorumLockRegistry
 	 * @throws IllegalArgumentException if the name has an illegal character or length
 	 */
 	public QuorumLockRegistry(LockManager manager, String name) {
-		this(manager, name, Ticker.system(), CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS));
+		this(manager, name, null, Ticker.system(), LATER);
 	}
 
-	QuorumLockRegistry(LockManager manager, String name, Ticker ticker, Executor later) {
+	/**
+	 * Creates a registry for a rolling update, which takes each lock both from this
+	 * library and from the registry that the old instances use. Its locks exclude the old
+	 * instances, and also the instances that later have only this library.
+	 * <p>
+	 * A lock takes the lease of this library first, and the former lock second. If it
+	 * does not get the former lock within the wait time, it releases the lease again. The
+	 * former registry gets each key as a string, and all calls that lock again, renew or
+	 * expire its locks.
+	 * <p>
+	 * The former lock keeps its own rules. It expires after its time-to-live, and it is
+	 * not freed if its thread ends without unlocking. The library logs no warnings about
+	 * unprotected transactions under these locks, because it cannot tell your
+	 * transactions from those of the former registry.
+	 * @param manager the lock manager that grants the leases
+	 * @param name the lock name for all locks of this registry, which differ only in
+	 * their keys
+	 * @param former the registry of the old instances. It need not be a bean, because
+	 * {@link #destroy()} destroys it
+	 * @throws IllegalArgumentException if the name has an illegal character or length
+	 */
+	public QuorumLockRegistry(LockManager manager, String name, LockRegistry<?> former) {
+		this(manager, name, Objects.requireNonNull(former, "'former' must not be null"), Ticker.system(), LATER);
+	}
+
+	QuorumLockRegistry(LockManager manager, String name, @Nullable LockRegistry<?> former, Ticker ticker,
+			Executor later) {
 		this.name = LockName.requireLegal("registry name", name);
-		this.locks = new LockPool(manager, ticker, later);
+		this.locks = new LockPool(manager, former, ticker, later);
 	}
 
 	/**
@@ -94,6 +126,9 @@ public final class QuorumLockRegistry
 	@Override
 	public void renewLock(Object lockKey) {
 		lock(lockKey).renew(null);
+		if (this.locks.former instanceof RenewableLockRegistry<?> former) {
+			former.renewLock(text(lockKey));
+		}
 	}
 
 	/**
@@ -107,14 +142,44 @@ public final class QuorumLockRegistry
 	@Override
 	public void renewLock(Object lockKey, Duration ttl) {
 		lock(lockKey).renew(ttl);
+		if (this.locks.former instanceof RenewableLockRegistry<?> former) {
+			former.renewLock(text(lockKey), ttl);
+		}
 	}
 
 	/**
-	 * Does nothing, because this registry does not keep unused locks.
-	 * @param age not used
+	 * Passes the scheduler to the former registry, if there is one. This registry needs
+	 * no scheduler to renew its own locks.
+	 * @param renewalTaskScheduler the scheduler for the former registry
+	 */
+	@Override
+	public void setRenewalTaskScheduler(TaskScheduler renewalTaskScheduler) {
+		if (this.locks.former instanceof RenewableLockRegistry<?> former) {
+			former.setRenewalTaskScheduler(renewalTaskScheduler);
+		}
+	}
+
+	/**
+	 * Removes the unused locks of the former registry, if there is one. This registry
+	 * does not keep unused locks itself.
+	 * @param age for how many milliseconds a lock must have been unused
 	 */
 	@Override
 	public void expireUnusedOlderThan(long age) {
+		if (this.locks.former instanceof ExpirableLockRegistry<?> former) {
+			former.expireUnusedOlderThan(age);
+		}
+	}
+
+	/**
+	 * Destroys the former registry, if there is one.
+	 * @throws Exception if the former registry fails to release its resources
+	 */
+	@Override
+	public void destroy() throws Exception {
+		if (this.locks.former instanceof DisposableBean former) {
+			former.destroy();
+		}
 	}
 
 	private LeasedLock lock(Object lockKey) {

@@ -16,7 +16,7 @@ import static org.mockito.Mockito.mock;
  */
 class LockPoolTests {
 
-	private final LockPool pool = new LockPool(mock(LockManager.class), Ticker.system(), (task) -> {
+	private final LockPool pool = new LockPool(mock(LockManager.class), null, Ticker.system(), (task) -> {
 	});
 
 	@Test

@@ -56,8 +56,8 @@ class QuorumLockRegistryTests {
 
 	private final Queue<Runnable> later = new ArrayDeque<>();
 
-	private final QuorumLockRegistry registry = new QuorumLockRegistry(this.manager, "spring-integration", this.ticker,
-			this.later::add);
+	private final QuorumLockRegistry registry = new QuorumLockRegistry(this.manager, "spring-integration", null,
+			this.ticker, this.later::add);
 
 	private final DistributedLock lock = this.registry.obtain("foo");
 
