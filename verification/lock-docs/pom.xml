@@ -162,6 +162,12 @@
 		</dependency>
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>
+			<artifactId>shedlock-provider-jdbc-template</artifactId>
+			<version>${shedlock.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>net.javacrumbs.shedlock</groupId>
 			<artifactId>shedlock-provider-redis-spring</artifactId>
 			<version>${shedlock.version}</version>
 			<scope>test</scope>
@@ -211,7 +217,7 @@
 	</dependencies>
 
 	<profiles>
-		<!-- The example needs Spring Batch 6, so src/boot3/left-out.txt lists it -->
+		<!-- The examples need Spring Batch 6 and Spring Integration 7, so src/boot3/left-out.txt lists them -->
 		<profile>
 			<id>boot4</id>
 			<activation>
@@ -223,6 +229,12 @@
 				<dependency>
 					<groupId>org.springframework.batch</groupId>
 					<artifactId>spring-batch-core</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.integration</groupId>
+					<artifactId>spring-integration-jdbc</artifactId>
+					<version>${spring-integration.version}</version>
 					<scope>test</scope>
 				</dependency>
 			</dependencies>
