@@ -70,6 +70,13 @@ class FromShedLock {
 			// end::shedlock-code-after[]
 		}
 
+		void between(Runnable task, LockConfiguration configuration) {
+			// tag::shedlock-code-between[]
+			this.locks.tryRun(LeaseRequest.of("report").withMinHold(Duration.ofMinutes(1)),
+					() -> this.executor.executeWithLock(task, configuration));
+			// end::shedlock-code-between[]
+		}
+
 	}
 
 	private static void writeReport() {

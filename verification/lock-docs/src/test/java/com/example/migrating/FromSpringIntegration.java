@@ -10,6 +10,8 @@ import io.quorumlock.spring.integration.QuorumLockRegistry;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.integration.jdbc.lock.JdbcLockRegistry;
+import org.springframework.integration.jdbc.lock.LockRepository;
 import org.springframework.integration.redis.util.RedisLockRegistry;
 import org.springframework.integration.support.leader.LockRegistryLeaderInitiator;
 import org.springframework.integration.support.locks.LockRegistry;
@@ -50,6 +52,13 @@ class FromSpringIntegration {
 		return new QuorumLockRegistry(lockManager, "shop");
 	}
 	// end::integration-after[]
+
+	// tag::integration-between[]
+	@Bean
+	QuorumLockRegistry lockRegistry(LockManager lockManager, LockRepository repository) {
+		return new QuorumLockRegistry(lockManager, "shop", new JdbcLockRegistry(repository));
+	}
+	// end::integration-between[]
 
 	@Bean
 	LockRegistryLeaderInitiator leaderInitiator(LockRegistry<?> lockRegistry) {

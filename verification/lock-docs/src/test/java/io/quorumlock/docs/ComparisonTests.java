@@ -25,4 +25,21 @@ class ComparisonTests {
 		assertThat(PAGE).contains("| " + library + " " + version.group(1));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "ShedLock, pom.xml, <shedlock.version>, spring-boot-4.version",
+			"ShedLock, src/boot3/names.sed, <shedlock.version>)[^<]*/\\1, spring-boot.version",
+			"Spring Integration, pom.xml, <spring-integration.version>, spring-boot-4.version",
+			"Redisson, pom.xml, <redisson.version>, spring-boot-4.version" })
+	void triedVersionsAreThoseOfTheBuild(String library, String file, String before, String springBoot) {
+		assertThat(PAGE).contains("| " + library + " " + versionAfter(before, file) + "\n| "
+				+ versionAfter("<" + springBoot + ">", "pom.xml"));
+	}
+
+	private static String versionAfter(String text, String file) {
+		Matcher version = Pattern.compile(Pattern.quote(text) + "([0-9.]+)")
+			.matcher(Page.read(Page.ROOT.resolve(file)).text());
+		assertThat(version.find()).isTrue();
+		return version.group(1);
+	}
+
 }
