@@ -117,12 +117,14 @@ public final class ShedLockJobRegistrar implements SmartInitializingSingleton {
 			// The interceptor of that annotation already decides whether the job is due
 			return;
 		}
-		JobDefinition declared = schedules.read(found.type(), method, OnMissed.RUN, (mistake) -> {
-			// Spring has accepted the schedule, so a mistake only means that the method
-			// is not a job
-		});
+		JobDefinition declared = schedules.read(found.type(), method,
+				this.takesBothLocks ? OnMissed.SKIP : OnMissed.RUN, (mistake) -> {
+					// Spring has accepted the schedule, so a mistake only means that the
+					// method
+					// is not a job
+				});
 		if (declared != null) {
-			JobDefinition job = this.takesBothLocks ? declared.besideShedLock(OnMissed.SKIP) : declared;
+			JobDefinition job = this.takesBothLocks ? declared.besideShedLock() : declared;
 			this.coordinator.add(job, JobLock.of(found.lock(), false), found.method());
 			this.jobs.put(found.lock(), job);
 			IgnoredMinimumCheck.check(job, found.lockAtLeastFor());

@@ -35,7 +35,7 @@ class SecondAttemptTests {
 				.withPropertyValues("lock.nodes=" + server.uri())
 				.withBean(Jobs.class)
 				.run((context) -> assertThat(describe(context.getBean(JobCoordinator.class)))
-					.isEqualTo(Map.of("both", "true SKIP", "leader", "true RUN", "migrated", "false RUN")));
+					.isEqualTo(Map.of("both", "true RUN", "leader", "true RUN", "migrated", "false RUN")));
 		}
 	}
 

@@ -5,9 +5,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockName;
-import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnMissed;
-import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.CallLeaseSource;
@@ -49,10 +47,7 @@ public final class CoordinatedJobSupport implements JobSupport {
 			Consumer<InvalidAnnotation> mistakes) {
 		JobDefinition definition = this.reader.read(type, method, onMissed, mistakes);
 		if (definition != null && MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(SHEDLOCK)) {
-			// A leader still catches up the times since its own start, or each change of
-			// the leader could lose a run
-			boolean hasRole = AnnotationLookup.find(LeaderOnly.class, type, method) != null;
-			definition = definition.besideShedLock(hasRole ? onMissed : OnMissed.SKIP);
+			definition = definition.besideShedLock();
 		}
 		return (definition != null) ? new CoordinatedJob(definition, this.coordinator) : null;
 	}

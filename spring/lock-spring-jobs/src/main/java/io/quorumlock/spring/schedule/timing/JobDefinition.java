@@ -69,8 +69,8 @@ public record JobDefinition(String method, @Nullable String explicitName, List<S
 	}
 
 	/** Returns this job as it is during a rolling update from ShedLock. */
-	public JobDefinition besideShedLock(OnMissed meanwhile) {
-		return new JobDefinition(this.method, this.explicitName, this.schedules, meanwhile, true);
+	public JobDefinition besideShedLock() {
+		return new JobDefinition(this.method, this.explicitName, this.schedules, this.onMissed, true);
 	}
 
 	public String describe() {
