@@ -53,9 +53,6 @@ class DynamicJobMeasurement {
 
 	private static final List<String> JOBS = option("jobs", "1000,10000");
 
-	/** The default covers one idle poll of each of 10,000 jobs. */
-	private static final int IDLE_SECONDS = Integer.getInteger("seconds", 600);
-
 	private static final int INSTANCES = 3;
 
 	private static final Duration QUIET = Duration.ofSeconds(3);
@@ -98,9 +95,11 @@ class DynamicJobMeasurement {
 				title, scheduled, registered, locks.takeSummary());
 
 		long batches = batches();
-		TimeUnit.SECONDS.sleep(IDLE_SECONDS);
+		// The default covers one idle poll of each job
+		int seconds = Integer.getInteger("seconds", 15 * ((jobs + 249) / 250));
+		TimeUnit.SECONDS.sleep(seconds);
 		System.out.printf("%s: idle: %.2f round trips a second on each instance; %s%n", title,
-				(batches() - batches) / (double) IDLE_SECONDS, locks.takeSummary());
+				(batches() - batches) / (double) seconds, locks.takeSummary());
 
 		ZonedDateTime due = Ticker.system()
 			.now()

@@ -6,9 +6,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseLostException;
 import io.quorumlock.job.JobName;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.job.ScheduledJob;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.testkit.TestTimeouts;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -16,6 +18,8 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.scheduling.support.CronTrigger;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs the work as an item of a job or as the task of a job, on another thread. Each
@@ -31,9 +35,12 @@ class ScheduledWay {
 
 	private final JdbcTemplate store;
 
+	private final QuorumLockManager locks;
+
 	private final Map<String, Runnable> items = new ConcurrentHashMap<>();
 
-	ScheduledWay(Jobs jobs, @Value("${bank.branch}") String job, JdbcTemplate store) {
+	ScheduledWay(Jobs jobs, @Value("${bank.branch}") String job, JdbcTemplate store, QuorumLockManager locks) {
+		this.locks = locks;
 		this.store = store;
 		this.jobs = jobs;
 		this.job = job;
@@ -60,10 +67,21 @@ class ScheduledWay {
 		CompletableFuture<Void> outcome = begin.thenRun(work);
 		ScheduledJob task = this.jobs.schedule("task", key, new CronTrigger("0 0 0 30 2 *"), () -> {
 			begin.complete(null);
-			giveUpIfExpired(key, Lease.current());
+			Lease lease = Lease.current();
+			if (isExpired(key, lease)) {
+				this.locks.engine()
+					.monitor()
+					.forceRelease(lease.lock(), lease.fencingToken())
+					.toCompletableFuture()
+					.join();
+			}
 		});
 		try {
 			this.jobs.runAndWait(task.name(), TestTimeouts.LIMIT);
+		}
+		catch (LeaseLostException ex) {
+			// The work had ended before the loss was noticed, so its own outcome counts
+			assertThat(outcome).isDone();
 		}
 		finally {
 			task.cancel();
@@ -76,21 +94,21 @@ class ScheduledWay {
 	public void depositAll() {
 		this.jobs.forEach("item", List.copyOf(this.items.keySet()), (key) -> {
 			this.items.get(key).run();
-			giveUpIfExpired(key, Lease.current());
+			if (isExpired(key, Lease.current())) {
+				Lease.current().close();
+			}
 		});
 	}
 
 	/**
-	 * Lets a thawed holder notice its loss. The library would otherwise try to record the
-	 * item until the lease time of the tests is over.
+	 * Tells whether a thawed holder has to give up its lease. The library would otherwise
+	 * try to record the work until the lease time of the tests is over.
 	 */
-	private void giveUpIfExpired(String key, Lease lease) {
-		if (this.store
+	private boolean isExpired(String key, Lease lease) {
+		return this.store
 			.queryForList("select name from lock_name where name like ? and token = ? and session_id <> 'expired'",
 					String.class, "%" + key + "%", lease.fencingToken().value())
-			.isEmpty()) {
-			lease.close();
-		}
+			.isEmpty();
 	}
 
 }
