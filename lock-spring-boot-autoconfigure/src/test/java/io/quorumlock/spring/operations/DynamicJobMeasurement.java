@@ -83,6 +83,8 @@ class DynamicJobMeasurement {
 	private void measure(String title, int jobs, NewKeys locks) throws InterruptedException {
 		TimeUnit.SECONDS.sleep(5);
 		long heap = usedHeap();
+		// Leaves out the call that the garbage collection has delayed
+		TimeUnit.SECONDS.sleep(1);
 		locks.takeSummary();
 		TimeUnit.SECONDS.sleep(10);
 		System.out.printf("%s: before: %s%n", title, locks.takeSummary());

@@ -1,8 +1,13 @@
 package io.quorumlock.spring.operations;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Executors;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,11 +24,9 @@ final class NewKeys implements AutoCloseable {
 
 	private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
 
-	private final AtomicLong calls = new AtomicLong();
-
 	private final AtomicLong failures = new AtomicLong();
 
-	private final AtomicLong longestNanos = new AtomicLong();
+	private final BlockingQueue<Long> durations = new LinkedBlockingQueue<>();
 
 	private final LockManager manager;
 
@@ -44,8 +47,7 @@ final class NewKeys implements AutoCloseable {
 			.handle((done, failure) -> (failure != null) ? this.failures.incrementAndGet() : 0)
 			.toCompletableFuture()
 			.join();
-		this.calls.incrementAndGet();
-		this.longestNanos.accumulateAndGet(Ticker.system().nanos() - began, Math::max);
+		this.durations.add(Ticker.system().nanos() - began);
 	}
 
 	long failures() {
@@ -58,8 +60,16 @@ final class NewKeys implements AutoCloseable {
 
 	/** Describes the calls, and begins to count again. */
 	String takeSummary() {
-		return "%d calls, %d failed, the longest took %d ms, the held lock is %s".formatted(this.calls.getAndSet(0),
-				this.failures.getAndSet(0), this.longestNanos.getAndSet(0) / 1_000_000, stillHolds() ? "kept" : "LOST");
+		List<Long> nanos = new ArrayList<>();
+		this.durations.drainTo(nanos);
+		Collections.sort(nanos);
+		return "%d calls, %d failed, 99 %% took at most %d ms, the longest took %d ms, the held lock is %s".formatted(
+				nanos.size(), this.failures.getAndSet(0), millisAt(nanos, 99), millisAt(nanos, 100),
+				stillHolds() ? "kept" : "LOST");
+	}
+
+	private static long millisAt(List<Long> sortedNanos, int percent) {
+		return sortedNanos.isEmpty() ? 0 : sortedNanos.get((sortedNanos.size() - 1) * percent / 100) / 1_000_000;
 	}
 
 	@Override
