@@ -25,12 +25,14 @@ import org.quartz.impl.StdSchedulerFactory;
 import org.quartz.listeners.JobListenerSupport;
 import org.quartz.simpl.RAMJobStore;
 
+import org.springframework.beans.factory.FactoryBean;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.SmartLifecycle;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -72,6 +74,16 @@ class QuartzTests extends JobListenerSupport {
 				ready(context);
 				assertThat(context.getBean(TestLocks.class).leaderElection().roles()).containsExactly("reports");
 				assertThat(this.log.warnings()).isEmpty();
+			});
+	}
+
+	@Test
+	void instanceWhoseSchedulerIsOffDoesNotCampaign() {
+		this.runner.withBean(JobDetail.class, () -> JobBuilder.newJob(Report.class).build())
+			.withBean(SwitchedOff.class)
+			.run((context) -> {
+				ready(context);
+				assertThat(context.getBean(TestLocks.class).leaderElection().roles()).isEmpty();
 			});
 	}
 
@@ -161,6 +173,39 @@ class QuartzTests extends JobListenerSupport {
 		@LeaderOnly("reports")
 		public void execute(JobExecutionContext context) {
 			context.setResult("ran");
+		}
+
+	}
+
+	/** Is like Spring's factory with {@code spring.quartz.auto-startup=false}. */
+	static class SwitchedOff implements FactoryBean<Scheduler>, SmartLifecycle {
+
+		@Override
+		public Scheduler getObject() {
+			throw new IllegalStateException("Nobody needs the scheduler");
+		}
+
+		@Override
+		public Class<?> getObjectType() {
+			return Scheduler.class;
+		}
+
+		@Override
+		public boolean isAutoStartup() {
+			return false;
+		}
+
+		@Override
+		public void start() {
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
 		}
 
 	}

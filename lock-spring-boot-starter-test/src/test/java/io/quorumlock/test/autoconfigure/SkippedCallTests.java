@@ -14,6 +14,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Flux;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.ApplicationArguments;
@@ -21,6 +22,7 @@ import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -37,6 +39,21 @@ class SkippedCallTests {
 	void callAtStartup() {
 		assertThat(warnings(Runner.class, (context) -> {
 		})).singleElement().asString().contains("Mail.send() was skipped while the application was starting");
+	}
+
+	@Test
+	void callAtStartupThatPassesAPublisher() {
+		assertThat(warnings(Subscriber.class, (context) -> {
+		})).singleElement()
+			.asString()
+			.contains("Mail.sendAll(Flux)", "one message at a time")
+			.doesNotContain("runOnGrant");
+	}
+
+	@Test
+	void callAtStartupThatTheLeaderRepeatsIsFine() {
+		assertThat(warnings(WarmUp.class, (context) -> {
+		})).isEmpty();
 	}
 
 	@Test
@@ -97,6 +114,10 @@ class SkippedCallTests {
 		public void send() {
 		}
 
+		@LeaderOnly("mail")
+		public void sendAll(Flux<String> mails) {
+		}
+
 	}
 
 	record Runner(Mail mail) implements ApplicationRunner {
@@ -104,6 +125,24 @@ class SkippedCallTests {
 		@Override
 		public void run(ApplicationArguments arguments) {
 			this.mail.send();
+		}
+
+	}
+
+	record Subscriber(Mail mail) implements ApplicationRunner {
+
+		@Override
+		public void run(ApplicationArguments arguments) {
+			this.mail.sendAll(Flux.empty());
+		}
+
+	}
+
+	static class WarmUp {
+
+		@LeaderOnly(role = "mail", runOnGrant = true)
+		@EventListener(ApplicationReadyEvent.class)
+		public void fill() {
 		}
 
 	}

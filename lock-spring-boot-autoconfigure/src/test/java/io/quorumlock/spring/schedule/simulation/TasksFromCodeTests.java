@@ -86,7 +86,7 @@ class TasksFromCodeTests extends AbstractScenarioTests {
 		assertThat(warnings()).isEmpty();
 		runner.kill();
 		this.deployment.runTo("08:09");
-		assertThat(warnings()).singleElement(InstanceOfAssertFactories.STRING).contains("no instance has run");
+		assertThat(warnings()).singleElement(InstanceOfAssertFactories.STRING).contains("has no run for that call");
 	}
 
 	@Test
@@ -108,7 +108,7 @@ class TasksFromCodeTests extends AbstractScenarioTests {
 		instance.run(lease::close);
 		this.deployment.runTo("08:00:30");
 		assertThat(this.deployment.dueTimes("report")).contains(at("08:00:15")).doesNotContain(at("08:00:10"));
-		assertThat(warnings()).filteredOn((line) -> line.contains("no instance has run")).hasSize(1);
+		assertThat(warnings()).filteredOn((line) -> line.contains("has no run for that call")).hasSize(1);
 	}
 
 	@Test
@@ -127,7 +127,7 @@ class TasksFromCodeTests extends AbstractScenarioTests {
 		instance.call(() -> instance.bean(LockManager.class).acquireAsync(LeaseRequest.of("report")));
 		this.deployment.runTo("08:25");
 		assertThat(this.deployment.executions()).isEmpty();
-		assertThat(warnings()).filteredOn((line) -> line.contains("no instance has run"))
+		assertThat(warnings()).filteredOn((line) -> line.contains("has no run for that call"))
 			.singleElement(InstanceOfAssertFactories.STRING)
 			.contains("InCode.report", "Jobs.schedule()");
 	}

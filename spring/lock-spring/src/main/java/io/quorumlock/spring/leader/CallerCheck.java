@@ -132,8 +132,13 @@ public final class CallerCheck {
 		List<String> calls = StackWalker.getInstance()
 			.walk((frames) -> frames.map((frame) -> frame.getClassName() + "." + frame.getMethodName()).toList());
 		// The inspection reports a @Bean method, with a remedy that suits it
-		if (calls.contains(STARTUP) && !leadership.status().campaigning()
+		if (calls.contains(STARTUP) && !leadership.status().campaigning() && !definition.runOnGrant()
 				&& !BeanFactoryMethodCheck.runsAtStartup(definition.refusal().type(), definition.refusal().method())) {
+			if (ListenerKind.takesPublisher(definition.refusal().method())) {
+				return "at startup, so nobody reads its publisher, and a binding of Spring Cloud Stream discards every "
+						+ "message. Let the method and its function take one message at a time, and add the binding to "
+						+ "LeaderContainers";
+			}
 			return "while the application was starting. Every instance is a follower then, so no instance does its "
 					+ "work. Call it from a method with @LeaderOnly(runOnGrant = true)";
 		}

@@ -12,6 +12,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /** What the library knows about Quartz, which does not have to be on the class path. */
@@ -24,8 +25,18 @@ public final class Quartz {
 	private Quartz() {
 	}
 
-	/** Returns the classes of the jobs that the application has declared as beans. */
+	/**
+	 * Returns the classes of the jobs that the application has declared as beans. There
+	 * are none if Quartz is switched off, because such an instance must not win their
+	 * roles.
+	 */
 	public static List<Class<?>> jobClasses(ConfigurableListableBeanFactory beans) {
+		List<String> schedulers = BeanNames.ofType(beans, SCHEDULER);
+		if (!schedulers.isEmpty() && schedulers.stream()
+			.allMatch(
+					(name) -> beans.getSingleton(name) instanceof SmartLifecycle factory && !factory.isAutoStartup())) {
+			return List.of();
+		}
 		return read(beans, JOB_DETAIL, "getJobClass").stream().<Class<?>>map(Class.class::cast).toList();
 	}
 

@@ -138,7 +138,16 @@ public enum ListenerKind {
 			return false;
 		}
 		Class<?> input = ResolvableType.forMethodParameter(method, 0, type).toClass();
-		return REACTIVE_INPUTS.stream().anyMatch(input.getName()::startsWith);
+		return isReactive(input);
+	}
+
+	/** Returns whether any parameter of a method is a publisher or a tuple. */
+	public static boolean takesPublisher(Method method) {
+		return Stream.of(method.getParameterTypes()).anyMatch(ListenerKind::isReactive);
+	}
+
+	private static boolean isReactive(Class<?> type) {
+		return REACTIVE_INPUTS.stream().anyMatch(type.getName()::startsWith);
 	}
 
 	private static boolean hasAny(MergedAnnotations annotations, Set<String> names) {

@@ -81,8 +81,8 @@ final class LostTickWarning {
 		}
 		this.warnOnce.about(job.method())
 			.addKeyValue("job", job.name())
-			.log("A task that was registered in code has called {} at {}, but no instance has run the method, because "
-					+ "its lock was taken or not available. Such a call is not caught up. Pass the task to "
+			.log("A task that was registered in code has called {} at {}, but the job has no run for that call, "
+					+ "because its lock was taken or not available. Such a call is not caught up. Pass the task to "
 					+ "Jobs.schedule() instead, which takes the lock itself and catches up missed runs", job.method(),
 					skippedAt);
 	}

@@ -87,8 +87,8 @@ final class SkippingCallCheck {
 			this.warnOnce.about(List.of(method))
 				.log("A job with a key calls {}, whose lock has no key. While the job of another key holds that lock, "
 						+ "the call is skipped, and its work is lost. The job has a lock of its own, so remove the "
-						+ "annotation, or remove its onContention = SKIP. If skipping does no harm, set minHold to \"0s\"",
-						method);
+						+ "annotation, or remove its onContention = SKIP. If skipping does no harm, set minHold "
+						+ "to \"0s\"", method);
 		}
 	}
 

@@ -17,9 +17,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
- * A dynamic job that runs on every instance, because locks are off or only observed. On
- * one instance, it behaves like a coordinated job: it does not overlap with itself, and a
- * new period counts from its last run. Thread-safe.
+ * A dynamic job that runs on every instance, because locks are off or only observed.
+ * Until it is cancelled, it behaves like a coordinated job: it does not overlap with
+ * itself, and a new period counts from its last run. Thread-safe.
  */
 public final class UncoordinatedDynamicJob implements DynamicJob {
 
