@@ -58,7 +58,9 @@ class DynamicJobOnSchedulerTests {
 		for (String locks : List.of("lock.enabled=true", Deployment.WITHOUT_LOCK)) {
 			Probe calls = new Probe();
 			Instance instance = this.deployment.start(setup, (context) -> context.register(Calls.class), calls, locks);
-			instance.jobs().schedule("billing", 7, new PeriodicTrigger(Duration.ofMillis(20)), () -> {
+			PeriodicTrigger rate = new PeriodicTrigger(Duration.ofMillis(20));
+			rate.setFixedRate(true);
+			instance.jobs().schedule("billing", 7, rate, () -> {
 				calls.work("billing");
 				throw new IllegalStateException("No contract");
 			});

@@ -3,8 +3,6 @@ package io.quorumlock.spring.schedule.run;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -48,9 +46,7 @@ public final class UncoordinatedDynamicJob implements DynamicJob {
 		Instant end = this.running.get() ? now : this.endedAt;
 		Instant last = (trigger.kind() == TaskTiming.Kind.FIXED_RATE) ? this.startedAt : end;
 		Duration left = (last != null) ? Duration.between(now, last.plus(trigger.period())) : Duration.ZERO;
-		return new JobTrigger(trigger.kind(), trigger.period(), Collections.max(List.of(trigger.initialDelay(), left)),
-				trigger.cron())
-			.start(scheduler, this);
+		return trigger.notBefore(left).start(scheduler, this);
 	}
 
 	@Override

@@ -3,6 +3,9 @@ package io.quorumlock.spring.schedule.scheduler;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneId;
+import java.util.Collections;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Future;
 
@@ -20,8 +23,11 @@ import org.springframework.util.Assert;
  *
  * @param period the fixed rate or the fixed delay, or zero for a cron expression
  * @param cron the cron expression with its zone, or {@code null} for the other kinds
+ * @param zone the zone of the cron expression, which {@code CronTrigger.equals} ignores
+ * in Spring Framework 6
  */
-public record JobTrigger(TaskTiming.Kind kind, Duration period, Duration initialDelay, @Nullable CronTrigger cron) {
+public record JobTrigger(TaskTiming.Kind kind, Duration period, Duration initialDelay, @Nullable CronTrigger cron,
+		@Nullable ZoneId zone) {
 
 	/** The store keeps times in milliseconds. */
 	private static final Duration SHORTEST = Duration.ofMillis(1);
@@ -38,7 +44,8 @@ public record JobTrigger(TaskTiming.Kind kind, Duration period, Duration initial
 		// up
 		boolean isOfSpring = trigger.getClass().getPackageName().equals(CronTrigger.class.getPackageName());
 		if (isOfSpring && trigger instanceof CronTrigger cron) {
-			return new JobTrigger(TaskTiming.Kind.TRIGGER, Duration.ZERO, Duration.ZERO, cron);
+			return new JobTrigger(TaskTiming.Kind.TRIGGER, Duration.ZERO, Duration.ZERO, cron,
+					SchedulerFields.zoneOf(cron, ZoneId.systemDefault()));
 		}
 		if (isOfSpring && trigger instanceof PeriodicTrigger periodic) {
 			return new JobTrigger(periodic.isFixedRate() ? TaskTiming.Kind.FIXED_RATE : TaskTiming.Kind.FIXED_DELAY,
@@ -46,7 +53,7 @@ public record JobTrigger(TaskTiming.Kind kind, Duration period, Duration initial
 					require("initial delay",
 							Objects.requireNonNullElse(periodic.getInitialDelayDuration(), Duration.ZERO),
 							Duration.ZERO),
-					null);
+					null, null);
 		}
 		throw new IllegalArgumentException("The missed times of a " + trigger.getClass().getName()
 				+ " cannot be computed, so it cannot schedule a job. Pass Spring's CronTrigger or PeriodicTrigger. "
@@ -57,6 +64,15 @@ public record JobTrigger(TaskTiming.Kind kind, Duration period, Duration initial
 		Assert.isTrue(value.compareTo(least) >= 0 && value.compareTo(LONGEST) <= 0, () -> "The " + what
 				+ " of a job must be between " + least.toMillis() + " ms and 100 years, but was " + value);
 		return value;
+	}
+
+	/**
+	 * Returns this trigger with an initial delay that is at least as long as the given
+	 * one.
+	 */
+	public JobTrigger notBefore(Duration delay) {
+		return new JobTrigger(this.kind, this.period, Collections.max(List.of(this.initialDelay, delay)), this.cron,
+				this.zone);
 	}
 
 	/** Returns when a scheduler with the given clock would run the job. */
