@@ -194,7 +194,8 @@ final class ContainerControl {
 		if (!this.workLease.isHeld()) {
 			this.workLease.release();
 		}
-		if (this.container.registryRuns() && isStartDue() && mayRun()) {
+		// The application may have stopped the registry while the role was being checked
+		if (this.container.registryRuns() && isStartDue() && mayRun() && this.container.registryRuns()) {
 			start();
 		}
 		else {

@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
 import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /** Tests for {@link ContainerControl}, in which the test is the control thread. */
@@ -209,6 +210,15 @@ class ContainerControlTests {
 		this.registryRuns = true;
 		this.control.follow();
 		assertThat(this.container.isRunning()).isTrue();
+	}
+
+	@Test
+	void registryThatStopsJustBeforeTheTermKeepsTheContainerStopped() {
+		// The registry runs when it is first asked, and the term begins right after that
+		willAnswer((call) -> this.election.led.add("orders")).given(this.control.container()).registryRuns();
+		this.control.follow();
+		assertThat(this.container.starts).hasValue(0);
+		assertThat(this.election.permits).isEmpty();
 	}
 
 	@Test
