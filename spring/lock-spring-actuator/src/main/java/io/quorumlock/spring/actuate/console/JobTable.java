@@ -16,7 +16,6 @@ import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.HistoryEntry.Outcome;
 import io.quorumlock.spring.schedule.stored.ItemProgress;
