@@ -42,8 +42,6 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotatedElementUtils;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -223,8 +221,7 @@ public final class ItemJobDetector {
 	private static boolean hasLock(Class<?> type, Method method) {
 		return AnnotationLookup.find(DistributedLock.class, type, method) != null
 				|| AnnotationLookup.find(LeaderOnly.class, type, method) != null
-				|| MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
-					.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock");
+				|| JobDefinitionReader.hasSchedulerLock(method);
 	}
 
 	private Optional<ItemJob> job(String bean, Class<?> type, Method method) {

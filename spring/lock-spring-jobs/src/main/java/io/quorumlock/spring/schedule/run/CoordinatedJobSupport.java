@@ -18,8 +18,6 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -28,8 +26,6 @@ import org.springframework.util.function.SingletonSupplier;
  * beans.
  */
 public final class CoordinatedJobSupport implements JobSupport {
-
-	private static final String SHEDLOCK = "net.javacrumbs.shedlock.spring.annotation.SchedulerLock";
 
 	private final JobDefinitionReader reader;
 
@@ -46,7 +42,7 @@ public final class CoordinatedJobSupport implements JobSupport {
 	public @Nullable MethodJob read(Class<?> type, Method method, OnMissed onMissed,
 			Consumer<InvalidAnnotation> mistakes) {
 		JobDefinition definition = this.reader.read(type, method, onMissed, mistakes);
-		if (definition != null && MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(SHEDLOCK)) {
+		if (definition != null && JobDefinitionReader.hasSchedulerLock(method)) {
 			definition = definition.besideShedLock();
 		}
 		return (definition != null) ? new CoordinatedJob(definition, this.coordinator) : null;

@@ -73,7 +73,7 @@ final class LostTickWarning {
 	private void conclude(JobDefinition job, Instant skippedAt) {
 		JobView view = this.poller.job().view();
 		SavedRun.Last last = view.last();
-		boolean mayFollowOtherTask = job.schedules().get(0) instanceof Schedule.Tick tick && tick.own() != null
+		boolean mayFollowOtherTask = job.isTickAmongOthers()
 				&& (view.history().isRunning() || (last != null && last.age().compareTo(CHECK_AFTER.dividedBy(2)) < 0));
 		if (mayFollowOtherTask) {
 			checkLater(job, skippedAt);

@@ -71,9 +71,8 @@ final class SkippedTickHandler {
 	 * @return the lease of a later attempt, or {@code null} if the tick is skipped
 	 */
 	@Nullable ScheduledLease afterSkip(JobDefinition job, RunDecision decision, Attempt attempt) {
-		boolean isAmongOthers = job.schedules().get(0) instanceof Schedule.Tick tick && tick.own() != null;
 		ScheduledLease lease = null;
-		if (isAmongOthers || decision.isPostponed()) {
+		if (job.isTickAmongOthers() || decision.isPostponed()) {
 			// A scheduler with a thread for each call must not pile up waiting ticks
 			if (!this.waiting.compareAndSet(false, true)) {
 				return null;

@@ -59,6 +59,11 @@ public record JobDefinition(String method, @Nullable String explicitName, List<S
 			.orElse(SavedRun.RETENTION);
 	}
 
+	/** Returns whether this is the tick of a task whose method other tasks call too. */
+	public boolean isTickAmongOthers() {
+		return this.schedules.stream().anyMatch((each) -> each instanceof Schedule.Tick tick && tick.own() != null);
+	}
+
 	/** Returns the runs that may cover the times of the schedules. */
 	public JobView runsThatCount(JobView view) {
 		return (this.schedules.size() == 1) ? this.schedules.get(0).runsThatCount(view) : view;

@@ -56,6 +56,12 @@ public final class JobDefinitionReader {
 				&& (isPresent(method, Async.class) || isPresent(type, Async.class));
 	}
 
+	/** Returns whether a method has ShedLock's annotation, which need not be loadable. */
+	public static boolean hasSchedulerLock(Method method) {
+		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY)
+			.isPresent("net.javacrumbs.shedlock.spring.annotation.SchedulerLock");
+	}
+
 	private static boolean isPresent(AnnotatedElement element, Class<? extends Annotation> annotation) {
 		return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY).isPresent(annotation);
 	}
