@@ -308,7 +308,8 @@ public class NodeRules {
 		Grant grant = name.grant();
 		SessionRecord owner = (grant != null) ? living(grant.session(), node) : null;
 		if (grant != null && owner != null) {
-			return NodeDecision.of(taken(name, grant, owner, node));
+			return NodeDecision.of(new Answer.Taken(owner.expiresAt() - node.nowMillis(), grant.token(),
+					highestTokenOf(name, node), owner.holder(), grant.successor()));
 		}
 		return NodeDecision.of(node.votes() ? new Answer.Free(highestTokenOf(name, node)) : quarantined(node));
 	}

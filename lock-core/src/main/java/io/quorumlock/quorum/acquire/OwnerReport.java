@@ -15,7 +15,13 @@ import org.jspecify.annotations.Nullable;
  * the time is not known
  * @param answered how many nodes have answered
  * @param quorum whether a quorum of nodes has answered
+ * @param successor the id of the instance to which the holder hands the lock, if any
  */
-public record OwnerReport(@Nullable HolderOrWaiter holder, Duration remaining, int answered, boolean quorum) {
+public record OwnerReport(@Nullable HolderOrWaiter holder, Duration remaining, int answered, boolean quorum,
+		@Nullable String successor) {
+
+	public OwnerReport(@Nullable HolderOrWaiter holder, Duration remaining, int answered, boolean quorum) {
+		this(holder, remaining, answered, quorum, null);
+	}
 
 }

@@ -218,6 +218,7 @@ public final class BatchCodec {
 				case "A" -> (fields.length == 2) ? new Answer.Ahead(number(fields[1])) : null;
 				case "Q" -> (fields.length == 2) ? new Answer.Quarantined(number(fields[1])) : null;
 				case "T" -> new Answer.Taken(number(fields[1]), number(fields[2]), number(fields[3]), fields[4]);
+				case "Y" -> readYielded(text.split(" ", 7));
 				case "M" -> new Answer.Saved(new SavedValue(number(fields[1]), number(fields[2]), fields[4]),
 						number(fields[3]));
 				case "L" -> readHeld(text);
@@ -232,6 +233,12 @@ public final class BatchCodec {
 			// A field is malformed or missing
 			return null;
 		}
+	}
+
+	private static @Nullable Answer readYielded(String[] fields) {
+		return fields[2].equals("T")
+				? new Answer.Taken(number(fields[3]), number(fields[4]), number(fields[5]), fields[6], fields[1])
+				: null;
 	}
 
 	/**

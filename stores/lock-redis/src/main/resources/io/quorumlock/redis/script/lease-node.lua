@@ -32,7 +32,7 @@
 --                           that a session has expired, which is news to its instance if the clock was stepped
 --
 -- Answers: O ok, G gone, + granted, N no session, T taken, F free, S stale, A ahead, Q quarantined, V voting status,
--- R status and view, L names that are held, X not the owner, M a saved value, E failed without effect.
+-- R status and view, Y a successor and then T, L names that are held, X not the owner, M a saved value, E failed without effect.
 --
 -- The rules are those of NodeRules in Java, with the same names in the same order; both answer random operations alike.
 -- LeaseScript replaces each line that begins with '-- include' by the file that it names.
@@ -621,7 +621,11 @@ local function rare_operations()
 
 	local function query_owner(name)
 		local record = known(name)
-		return taken(record) or quarantined() or 'F ' .. text(fence_of(record))
+		local answer = taken(record)
+		if answer and record.successor ~= '' then
+			return 'Y ' .. record.successor .. ' ' .. answer
+		end
+		return answer or quarantined() or 'F ' .. text(fence_of(record))
 	end
 
 	-- One page of the names that are held: first where the next one begins, then a line for each name.
