@@ -12,6 +12,8 @@ package io.quorumlock.election;
  * duration is negative or longer than 365 days.
  * <li>404 for {@code UNKNOWN_ROLE}: this instance does not know the role.
  * <li>409 for {@link #WRONG_TERM}, {@link #NO_LEADER} and {@link #NOT_CAMPAIGNING}.
+ * <li>409 for {@code UNREACHABLE}: the command cannot reach the leader. The message names
+ * the instance to which you have to send it.
  * <li>422 for {@link #UNKNOWN_CANDIDATE}.
  * <li>503 for {@code NO_ANSWER}: there is no answer yet. The command may still take
  * effect, so check the role again.
@@ -23,14 +25,15 @@ public enum CommandResult {
 	DONE,
 	/**
 	 * The command was sent to the leader, which is another instance. This does not
-	 * confirm that the leader has received it.
+	 * confirm that the leader has received it. On a store that passes no messages, the
+	 * leader finds it within 15 seconds.
 	 */
 	FORWARDED,
 	/** The command was refused, because the current term is not the expected term. */
 	WRONG_TERM,
 	/**
-	 * The command was refused, because no leader is known, or this instance is already
-	 * giving the role up.
+	 * The command was refused, because no leader is known, the command cannot reach the
+	 * leader, or this instance is already giving the role up.
 	 */
 	NO_LEADER,
 	/**

@@ -24,7 +24,7 @@
  * which all candidates of that role campaign. It hands a role over when the leader and
  * the candidates have not changed for {@code lock.leader.min-tenure}. A leader hands over
  * only to a candidate that it has heard from during its term, and that is able to lead at
- * that moment.
+ * that moment. Roles are not spread on a store that passes no messages, such as MySQL.
  * <p>
  * A role stays where it is while one of its work leases is open, for example during the
  * run of a job. Listeners, containers and methods with {@code runOnGrant} do not keep a
@@ -39,8 +39,10 @@
  * <p>
  * An instance that has given up a role does not campaign for it for
  * {@code lock.leader.cooldown}. If its work hangs, the cooldown begins when the lease
- * expires. If you configure a role under {@code lock.leader.roles} for which the instance
- * does not campaign, the library logs a warning at startup.
+ * expires. On a store that passes no messages, the instance then waits for two more retry
+ * intervals, unless another instance has led meanwhile. If you configure a role under
+ * {@code lock.leader.roles} for which the instance does not campaign, the library logs a
+ * warning at startup.
  *
  * <h2>Readiness in a Spring Boot application</h2>
  * <p>

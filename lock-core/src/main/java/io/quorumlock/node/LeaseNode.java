@@ -83,6 +83,13 @@ public interface LeaseNode {
 	}
 
 	/**
+	 * Returns the node's mailbox, if its kind of store may be unable to pass messages.
+	 */
+	default Optional<Mailbox> mailbox() {
+		return Optional.empty();
+	}
+
+	/**
 	 * Registers a listener that runs for each new connection, and for the current
 	 * connection if there is one. The engine calls this method at most once.
 	 * @param listener runs on the engine's thread. The batches that it submits are the

@@ -3,8 +3,10 @@ package io.quorumlock.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
+import io.quorumlock.node.Mailbox;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 
@@ -102,11 +104,32 @@ public final class Cluster {
 		return client(new SimulatedClock(this.world, 1, 0), Weather.FAIR, change);
 	}
 
+	/**
+	 * Returns a client whose store has a mailbox.
+	 * @param polls whether the client gets no messages
+	 */
+	public Client client(SimulatedCommandStore store, boolean polls) {
+		return client(new SimulatedClock(this.world, 1, 0), Weather.FAIR, UnaryOperator.identity(), (client) -> {
+			Mailbox mailbox = store.connect(client.process().toString(), client.process(), polls);
+			client.connections().forEach((connection) -> connection.use(mailbox));
+			if (polls) {
+				client.connections().forEach(SimulatedConnection::deafen);
+			}
+		});
+	}
+
 	private Client client(SimulatedClock clock, Weather weather) {
 		return client(clock, weather, UnaryOperator.identity());
 	}
 
 	private Client client(SimulatedClock clock, Weather weather, UnaryOperator<QuorumSettings> change) {
+		return client(clock, weather, change, (client) -> {
+		});
+	}
+
+	/** The preparation gets a client that has no lock manager yet. */
+	private Client client(SimulatedClock clock, Weather weather, UnaryOperator<QuorumSettings> change,
+			Consumer<Client> preparation) {
 		String id = "client-" + ++this.clients;
 		SimulatedProcess process = new SimulatedProcess(id, this.world, clock);
 		List<SimulatedConnection> connections = new ArrayList<>();
@@ -114,6 +137,7 @@ public final class Cluster {
 			connections.add(new SimulatedConnection("node-" + connections.size(), this.world, process, host, weather));
 		}
 		connections.forEach((connection) -> connection.participate(this.participation));
+		preparation.accept(new Client(process, connections, null));
 		QuorumSettings settings = QuorumSettings.defaults("test", id, QuorumSettings.majority(this.hosts.size()));
 		return new Client(process, connections,
 				new QuorumLockManager(connections, change.apply(settings), clock, process, process, process));

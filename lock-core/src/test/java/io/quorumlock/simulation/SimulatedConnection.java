@@ -4,12 +4,14 @@ import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.function.Consumer;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.Mailbox;
 import io.quorumlock.node.Operation;
 
 /**
@@ -56,6 +58,8 @@ public final class SimulatedConnection implements LeaseNode {
 	};
 
 	private boolean deaf;
+
+	private Mailbox mailbox;
 
 	private boolean channelsRefused;
 
@@ -118,6 +122,16 @@ public final class SimulatedConnection implements LeaseNode {
 	void refuseChannels() {
 		this.deaf = true;
 		this.channelsRefused = true;
+	}
+
+	/** Gives this connection a mailbox, before it is used. */
+	void use(Mailbox given) {
+		this.mailbox = given;
+	}
+
+	@Override
+	public Optional<Mailbox> mailbox() {
+		return Optional.ofNullable(this.mailbox);
 	}
 
 	public void hearAgain() {

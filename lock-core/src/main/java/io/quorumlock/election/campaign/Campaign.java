@@ -86,13 +86,16 @@ final class Campaign {
 
 	private boolean stopping;
 
+	/** Whether the last term has ended as planned. */
+	private boolean hasGivenUp;
+
 	boolean ended;
 
 	Campaign(RoleContext context, RoleChannel channel, RolesPerInstance counts) {
 		this.context = context;
 		this.channel = channel;
 		this.firstAttempt = new FirstAttempt(context);
-		this.leaders = new LeaderTracker(context);
+		this.leaders = new LeaderTracker(context, () -> channel.board.termBegan(context.role()));
 		this.candidates = new CandidateTracker(context, channel, counts, this::isAvailable);
 		this.acquirer = new RoleAcquirer(context, this.transitions, this.leaders, this::isCampaigning,
 				this.candidates::standBackNanos, this::beginTerm, this.firstAttempt);
@@ -136,6 +139,7 @@ final class Campaign {
 		TermLifecycle former = Objects.requireNonNull(this.term);
 		this.term = null;
 		this.leaders.left(former.gate().number(), planned);
+		this.hasGivenUp = planned;
 		this.candidates.withdraw();
 	}
 
@@ -144,6 +148,9 @@ final class Campaign {
 	 * returns to standby, or ends the campaign if it is stopping.
 	 */
 	void campaignAgain(Duration cooldown) {
+		if (this.hasGivenUp && this.channel.board.isAnybodyPolling()) {
+			this.acquirer.leaveToOthers(cooldown);
+		}
 		if (this.stopping) {
 			this.transitions.to(LeadershipState.STANDBY, 0, "stopped", this.context.events().now());
 			end();
@@ -175,6 +182,7 @@ final class Campaign {
 			this.acquirer.endCooldown();
 		}
 		if (isCampaigning()) {
+			this.acquirer.stopLeavingToOthers();
 			this.candidates.startAnnouncing();
 			this.acquirer.tryNow(true);
 		}

@@ -1,10 +1,12 @@
 package io.quorumlock.election.campaign;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
@@ -36,8 +38,7 @@ final class CampaignLeadership implements Leadership {
 
 	CampaignLeadership(Campaign campaign) {
 		this.campaign = campaign;
-		this.commands = new LeadershipCommandHandler(campaign.context, campaign.channel, campaign.leaders,
-				campaign.candidates, () -> campaign.term);
+		this.commands = new LeadershipCommandHandler(campaign);
 		this.messages = new RoleMessageHandler(campaign, this.commands);
 	}
 
@@ -100,29 +101,54 @@ final class CampaignLeadership implements Leadership {
 
 	@Override
 	public CompletionStage<CommandResult> command(LeadershipCommand command) {
+		return report(command).thenApply(CommandReport::result);
+	}
+
+	/** Does what {@link #command} does, and adds the details to the result. */
+	CompletionStage<CommandReport> report(LeadershipCommand command) {
 		if (command instanceof LeadershipCommand.Resume resume && resume.reason() == PauseReason.SUSPENDED
 				&& this.campaign.started && this.campaign.pauses.equals(Set.of(PauseReason.SUSPENDED))) {
 			// A resumed application does not know yet whether it leads, just like an
 			// application that has just started
 			this.campaign.firstAttempt.begin();
 		}
-		CompletableFuture<CommandResult> result = new CompletableFuture<>();
-		boolean accepted = this.campaign.context.later(() -> {
-			CommandResult outcome = this.campaign.quiesced ? CommandResult.NOT_CAMPAIGNING : handle(command);
-			this.campaign.context.complete(() -> result.complete(outcome));
-		});
+		return ask(() -> this.campaign.quiesced ? LeadershipCommandHandler.report(CommandResult.NOT_CAMPAIGNING)
+				: handle(command));
+	}
+
+	/** Forwards a command to run a job, unless this instance leads. */
+	CompletionStage<CommandReport> requestRun(String job, RunCommands runs) {
+		CompletableFuture<Void> attempt = this.campaign.firstAttempt.outcome();
+		return (attempt != null) ? attempt.thenCompose((ended) -> ask(() -> this.commands.run(job, runs)))
+				: ask(() -> this.commands.run(job, runs));
+	}
+
+	/** Handles a command on the engine's thread, and reports on the callback executor. */
+	private CompletionStage<CommandReport> ask(Supplier<CompletionStage<CommandReport>> handling) {
+		CompletableFuture<CommandReport> result = new CompletableFuture<>();
+		boolean accepted = this.campaign.context.later(() -> handling.get()
+			.thenAccept((report) -> this.campaign.context.complete(() -> result.complete(report))));
 		if (!accepted) {
-			result.complete(CommandResult.NOT_CAMPAIGNING);
+			result.complete(CommandReport.of(CommandResult.NOT_CAMPAIGNING));
 		}
 		return result.minimalCompletionStage();
 	}
 
-	private CommandResult handle(LeadershipCommand command) {
+	private CompletionStage<CommandReport> handle(LeadershipCommand command) {
 		if (command instanceof LeadershipCommand.Pause pause) {
-			return this.campaign.pause(pause.reason());
+			return LeadershipCommandHandler.report(this.campaign.pause(pause.reason()));
 		}
-		return (command instanceof LeadershipCommand.Resume resume) ? this.campaign.resume(resume.reason())
+		return (command instanceof LeadershipCommand.Resume resume)
+				? LeadershipCommandHandler.report(this.campaign.resume(resume.reason()))
 				: this.commands.handle(command);
+	}
+
+	/** Notes the candidates that the board lists for this role. */
+	void listed(List<CandidateBoard.Entry> candidates) {
+		if (!this.campaign.ended) {
+			this.campaign.candidates.listed(candidates);
+			this.campaign.preemption.check();
+		}
 	}
 
 	/**

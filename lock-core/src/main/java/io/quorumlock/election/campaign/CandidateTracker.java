@@ -2,6 +2,7 @@ package io.quorumlock.election.campaign;
 
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
@@ -15,6 +16,7 @@ import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPlan;
+import io.quorumlock.node.Mailbox;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,9 @@ import org.jspecify.annotations.Nullable;
  * announcements. The list is only used for preferences: how long this instance lets
  * others try first, and to whom a leader hands the role. An incomplete list therefore
  * cannot cause two leaders.
+ * <p>
+ * An instance that gets no messages finds the candidates on the {@link CandidateBoard}.
+ * Their entries are renewed less often, and count for longer.
  * <p>
  * The state changes on the engine's thread. Any thread may read it.
  */
@@ -41,6 +46,9 @@ final class CandidateTracker {
 	 * led this many roles.
 	 */
 	private static final int PRIORITY_WEIGHT = 4;
+
+	/** How much longer an entry of the board counts than an announcement. */
+	private static final long BOARD_DELAY_NANOS = Mailbox.NOTICE_LIFETIME.toNanos() - SILENCE_NANOS;
 
 	private final RoleContext context;
 
@@ -108,7 +116,7 @@ final class CandidateTracker {
 	}
 
 	void withdraw() {
-		this.channel.post(new RoleMessage.Withdraws(this.context.role(), this.context.self()));
+		this.channel.withdraw(this.context.role(), this.context.self());
 	}
 
 	// Repeats the request until this instance receives it itself. Before that, the
@@ -132,7 +140,7 @@ final class CandidateTracker {
 
 	private void announce(boolean asks) {
 		if (this.available.getAsBoolean()) {
-			this.channel.post(new RoleMessage.CandidateAnnounced(this.context.role(), self(), asks));
+			this.channel.stand(this.context.role(), self(), asks);
 		}
 	}
 
@@ -156,6 +164,19 @@ final class CandidateTracker {
 			// yet, or it may ask again in the meantime
 			this.answer = this.context.schedule(this.context.settings().retryInterval().toNanos(), this::answerAgain);
 		}
+	}
+
+	/** Replaces the other candidates with those that the board lists. */
+	void listed(List<CandidateBoard.Entry> entries) {
+		long now = now();
+		Map<String, Presence> listed = new HashMap<>();
+		for (CandidateBoard.Entry entry : entries) {
+			listed.put(entry.candidate().instanceId(),
+					new Presence(entry.candidate(), this.announcedAt, now - entry.age().toNanos(), true));
+		}
+		listed.remove(this.context.self());
+		this.present.putAll(listed);
+		this.present.keySet().retainAll(listed.keySet());
 	}
 
 	/**
@@ -198,6 +219,11 @@ final class CandidateTracker {
 		return new Candidate(this.context.self(), this.context.settings().priority());
 	}
 
+	/** Returns for how long a candidate counts that is expected within the given time. */
+	private long withDelay(long nanos) {
+		return this.channel.polls() ? nanos + BOARD_DELAY_NANOS : nanos;
+	}
+
 	private Stream<Candidate> announcedWithin(long nanos) {
 		long now = now();
 		return campaigning().filter((each) -> now - each.at() <= nanos).map(Presence::candidate);
@@ -209,7 +235,7 @@ final class CandidateTracker {
 	 */
 	List<Candidate> all() {
 		Stream<Candidate> own = this.available.getAsBoolean() ? Stream.of(self()) : Stream.empty();
-		return Stream.concat(own, announcedWithin(SILENCE_NANOS)).toList();
+		return Stream.concat(own, announcedWithin(withDelay(SILENCE_NANOS))).toList();
 	}
 
 	boolean include(String instanceId) {
@@ -217,7 +243,7 @@ final class CandidateTracker {
 			return this.available.getAsBoolean();
 		}
 		Presence other = this.present.get(instanceId);
-		return other != null && other.campaigning() && now() - other.at() <= SILENCE_NANOS;
+		return other != null && other.campaigning() && now() - other.at() <= withDelay(SILENCE_NANOS);
 	}
 
 	/**
@@ -269,7 +295,7 @@ final class CandidateTracker {
 	@Nullable StepDownPlan preemption(Duration led, LeaderGate gate) {
 		RoleSettings settings = this.context.settings();
 		// A candidate that was not announced in this term, or not recently, may be gone
-		Candidate best = bestWithin(Math.min(2 * PRESENCE_NANOS, led.toNanos()));
+		Candidate best = bestWithin(Math.min(withDelay(2 * PRESENCE_NANOS), led.toNanos()));
 		if (best == null) {
 			return null;
 		}
@@ -286,12 +312,13 @@ final class CandidateTracker {
 	 * gives a role away, and only while the candidates and the other leaders are stable.
 	 * The difference must also remain without the roles for which any candidate does not
 	 * campaign, because that candidate cannot count those, and would hand the role back.
+	 * Without messages, the counts are too old, and roles are not spread.
 	 */
 	private boolean spreadsRoles(Candidate best) {
 		int own = this.counts.ledBy(this.context.self());
 		int others = this.counts.ledBy(best.instanceId());
-		return best.priority() == this.context.settings().priority() && own - others > 1 && this.counts.areSettled()
-				&& now() - this.changedAt >= this.context.settings().minTenure().toNanos()
+		return !this.channel.polls() && best.priority() == this.context.settings().priority() && own - others > 1
+				&& this.counts.areSettled() && now() - this.changedAt >= this.context.settings().minTenure().toNanos()
 				&& announcedWithin(SILENCE_NANOS).noneMatch((each) -> leadsMore(each.instanceId(), own))
 				&& this.counts.contested(this.context.self(), all()) - others > 1;
 	}

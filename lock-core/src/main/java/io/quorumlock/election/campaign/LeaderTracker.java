@@ -21,6 +21,8 @@ final class LeaderTracker {
 
 	private final RoleContext context;
 
+	private final Runnable onNewTerm;
+
 	/** The leader of the highest known term, even if that term has ended. */
 	private volatile @Nullable Leader last;
 
@@ -35,8 +37,13 @@ final class LeaderTracker {
 
 	private volatile boolean quorumReached = true;
 
-	LeaderTracker(RoleContext context) {
+	/**
+	 * Creates a tracker that knows no leader.
+	 * @param onNewTerm runs when another instance is found to have begun a term
+	 */
+	LeaderTracker(RoleContext context, Runnable onNewTerm) {
 		this.context = context;
+		this.onNewTerm = onNewTerm;
 	}
 
 	Optional<Leader> leader() {
@@ -81,6 +88,9 @@ final class LeaderTracker {
 			this.context.events()
 				.post(term, instanceId, () -> lastTerm() == term && this.present != null,
 						(stamp) -> new LeaderChanged(stamp, previous));
+			if (!instanceId.equals(this.context.self())) {
+				this.onNewTerm.run();
+			}
 		}
 		else if (lastTerm() == term && !(this.gaveUp && mayStillBeNamed())) {
 			this.present = this.last;
@@ -114,6 +124,9 @@ final class LeaderTracker {
 		this.quorumReached = report.quorum();
 		if (report.holder() != null) {
 			saw(report.holder());
+			if (report.successor() != null && !report.holder().instanceId().equals(this.context.self())) {
+				left(report.holder().token(), true);
+			}
 		}
 		else if (!report.quorum()) {
 			unconfirmed();

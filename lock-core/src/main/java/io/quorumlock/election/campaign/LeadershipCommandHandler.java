@@ -2,12 +2,12 @@ package io.quorumlock.election.campaign;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.RevokeCause;
-import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.election.term.TermLifecycle;
@@ -15,23 +15,23 @@ import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out the commands to step down and to transfer a role, or forwards them if
- * another instance leads. Used on the engine's thread only.
- *
- * @param term supplies the term that this instance leads, or {@code null} if it is a
- * follower
+ * Carries out the commands for the leader of a role, or forwards them if another instance
+ * leads. Used on the engine's thread only, on which the returned stages also complete.
  */
-record LeadershipCommandHandler(RoleContext context, RoleChannel channel, LeaderTracker leaders,
-		CandidateTracker candidates, Supplier<@Nullable TermLifecycle> term) {
+record LeadershipCommandHandler(Campaign campaign) {
 
-	CommandResult handle(LeadershipCommand command) {
+	/** Handles a command to step down or to transfer the role. */
+	CompletionStage<CommandReport> handle(LeadershipCommand command) {
 		if (command instanceof LeadershipCommand.StepDown stepDown) {
-			return end(stepDown.expectedTerm(), null, stepDown.cooldown(), stepDown.drainTimeout());
+			return refreshLeader(stepDown.expectedTerm()).thenCompose(
+					(done) -> end(stepDown.expectedTerm(), null, stepDown.cooldown(), stepDown.drainTimeout()));
 		}
 		LeadershipCommand.Transfer transfer = (LeadershipCommand.Transfer) command;
-		return this.candidates.include(transfer.to())
-				? end(transfer.expectedTerm(), transfer.to(), null, transfer.drainTimeout())
-				: CommandResult.UNKNOWN_CANDIDATE;
+		return this.campaign.channel.board.refresh()
+			.thenCompose((done) -> refreshLeader(transfer.expectedTerm()))
+			.thenCompose((done) -> this.campaign.candidates.include(transfer.to())
+					? end(transfer.expectedTerm(), transfer.to(), null, transfer.drainTimeout())
+					: report(CommandResult.UNKNOWN_CANDIDATE));
 	}
 
 	/**
@@ -39,64 +39,90 @@ record LeadershipCommandHandler(RoleContext context, RoleChannel channel, Leader
 	 * successor is unknown.
 	 */
 	void handle(RoleMessage.StepDownRequested request) {
-		TermLifecycle current = this.term.get();
+		TermLifecycle current = this.campaign.term;
 		String successor = request.successor();
-		boolean possible = successor == null || this.candidates.include(successor);
+		boolean possible = successor == null || this.campaign.candidates.include(successor);
 		if (current != null && current.gate().number() == request.term() && possible) {
 			current.stepDown(plan(request));
 		}
 	}
 
-	private CommandResult end(@Nullable Long expected, @Nullable String successor, @Nullable Duration cooldown,
-			@Nullable Duration drainTimeout) {
+	/**
+	 * Forwards a command to run a job. If this instance leads, the result is
+	 * {@link CommandResult#DONE}, and the caller runs the job.
+	 */
+	CompletionStage<CommandReport> run(String job, RunCommands runs) {
+		return ((this.campaign.term == null) ? this.campaign.acquirer.refreshLeader()
+				: CompletableFuture.<Void>completedStage(null))
+			.thenCompose((done) -> {
+				TermLifecycle current = this.campaign.term;
+				if (current != null) {
+					return report(current.isEnding() ? CommandResult.NO_LEADER : CommandResult.DONE);
+				}
+				return this.campaign.leaders.leader()
+					.map((leader) -> runs.send(this.campaign.context.role(), leader, job)
+						.thenApply((delivery) -> CommandReport.forwarded(leader.instanceId(), delivery)))
+					.orElseGet(() -> report(CommandResult.NO_LEADER));
+			});
+	}
+
+	/**
+	 * Asks the store who leads if no message would have told this instance, or if the
+	 * operator names a term whose leader this instance has not found yet.
+	 */
+	private CompletionStage<Void> refreshLeader(@Nullable Long expected) {
+		boolean mayBeOutdated = this.campaign.channel.polls() || (expected != null && leader() == null);
+		return (this.campaign.term == null && mayBeOutdated) ? this.campaign.acquirer.refreshLeader()
+				: CompletableFuture.completedStage(null);
+	}
+
+	private CompletionStage<CommandReport> end(@Nullable Long expected, @Nullable String successor,
+			@Nullable Duration cooldown, @Nullable Duration drainTimeout) {
 		HolderOrWaiter leader = leader();
 		if (leader == null) {
-			if (expected == null) {
-				return CommandResult.NO_LEADER;
-			}
-			// The operator has named a term, so there is a leader that this instance has
-			// not found yet
-			this.channel.post(new RoleMessage.StepDownRequested(this.context.role(), expected, successor, cooldown,
-					drainTimeout));
-			return CommandResult.FORWARDED;
+			return report(CommandResult.NO_LEADER);
 		}
 		if (expected != null && expected != leader.token()) {
-			return CommandResult.WRONG_TERM;
+			return report(CommandResult.WRONG_TERM);
 		}
 		if (leader.instanceId().equals(successor)) {
-			return CommandResult.DONE;
+			return report(CommandResult.DONE);
 		}
-		RoleMessage.StepDownRequested request = new RoleMessage.StepDownRequested(this.context.role(), leader.token(),
-				successor, cooldown, drainTimeout);
-		TermLifecycle current = this.term.get();
+		RoleMessage.StepDownRequested request = new RoleMessage.StepDownRequested(this.campaign.context.role(),
+				leader.token(), successor, cooldown, drainTimeout);
+		TermLifecycle current = this.campaign.term;
 		if (current != null && current.isEnding()) {
-			return CommandResult.NO_LEADER;
+			return report(CommandResult.NO_LEADER);
 		}
 		if (current != null) {
 			handle(request);
-			return CommandResult.DONE;
+			return report(CommandResult.DONE);
 		}
-		this.channel.post(request);
-		return CommandResult.FORWARDED;
+		return this.campaign.channel.send(leader.instanceId(), request)
+			.thenApply((delivery) -> CommandReport.forwarded(leader.instanceId(), delivery));
 	}
 
 	// This instance's own term comes first. If the store has lost its highest tokens, a
 	// term that is over may have a higher number
 	private @Nullable HolderOrWaiter leader() {
-		TermLifecycle current = this.term.get();
+		TermLifecycle current = this.campaign.term;
 		if (current != null) {
-			return new HolderOrWaiter(this.context.self(), current.gate().number());
+			return new HolderOrWaiter(this.campaign.context.self(), current.gate().number());
 		}
-		return this.leaders.leader()
+		return this.campaign.leaders.leader()
 			.map((leader) -> new HolderOrWaiter(leader.instanceId(), leader.term()))
 			.orElse(null);
 	}
 
 	private StepDownPlan plan(RoleMessage.StepDownRequested request) {
-		RoleSettings settings = this.context.settings();
+		RoleSettings settings = this.campaign.context.settings();
 		return new StepDownPlan(RevokeCause.STEP_DOWN, request.successor(),
 				Objects.requireNonNullElse(request.cooldown(), settings.cooldown()),
 				Objects.requireNonNullElse(request.drainTimeout(), settings.drainTimeout()), false);
+	}
+
+	static CompletionStage<CommandReport> report(CommandResult result) {
+		return CompletableFuture.completedStage(CommandReport.of(result));
 	}
 
 }

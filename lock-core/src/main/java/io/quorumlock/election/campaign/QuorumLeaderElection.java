@@ -2,6 +2,7 @@ package io.quorumlock.election.campaign;
 
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -13,8 +14,10 @@ import java.util.function.Function;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
+import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
+import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.term.LeaderGate;
 import io.quorumlock.election.term.LeadershipListener;
 import io.quorumlock.election.term.RoleContext;
@@ -49,6 +52,8 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 
 	private final RoleChannel channel;
 
+	private final RunCommands runs;
+
 	private volatile boolean stopped;
 
 	/**
@@ -73,7 +78,8 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 		this.settings = settings;
 		this.events = events;
 		this.gates = gates;
-		this.channel = new RoleChannel(engine, this::receive);
+		this.channel = new RoleChannel(engine, this::receive, this::listed);
+		this.runs = new RunCommands(engine, this.channel);
 	}
 
 	@Override
@@ -183,6 +189,53 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 		return LibraryRequest.run(leadership::enter).orElse(null);
 	}
 
+	/**
+	 * Does what {@link Leadership#command} does, and adds the details that an operator
+	 * needs. Internal: may change in any version.
+	 * @param role the role
+	 * @param command the command
+	 * @return a stage that never completes exceptionally
+	 */
+	public CompletionStage<CommandReport> command(String role, LeadershipCommand command) {
+		return view(role).report(command);
+	}
+
+	/**
+	 * Asks the leader of a role to run a job. Internal: may change in any version.
+	 * @param role the role
+	 * @param job the name of the job
+	 * @return a stage that never completes exceptionally. Its result is
+	 * {@link CommandResult#DONE} if this instance leads, and has to run the job itself
+	 */
+	public CompletionStage<CommandReport> requestRun(String role, String job) {
+		return view(role).requestRun(job, this.runs);
+	}
+
+	/**
+	 * Allows other instances to {@linkplain #requestRun request runs}. Internal: may
+	 * change in any version.
+	 * @param jobs the jobs of this instance
+	 */
+	public void acceptRuns(LeaderJobs jobs) {
+		this.engine.timers().runOrQueue(() -> this.runs.accept(jobs));
+	}
+
+	/**
+	 * Brings the candidates in the {@linkplain Leadership#status() status} of all roles
+	 * up to date, which a follower without messages does not do by itself. Internal: may
+	 * change in any version.
+	 * @return a stage that completes on the engine's thread, even if the store is down
+	 */
+	public CompletionStage<Void> refreshCandidates() {
+		CompletableFuture<Void> done = new CompletableFuture<>();
+		boolean isQueued = this.channel.polls() && !this.campaigns.isEmpty()
+				&& this.engine.timers().later(() -> this.channel.board.refresh().thenRun(() -> done.complete(null)));
+		if (!isQueued) {
+			done.complete(null);
+		}
+		return done;
+	}
+
 	@Override
 	public CompletionStage<Void> stop() {
 		this.stopped = true;
@@ -220,7 +273,12 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 		CampaignLeadership campaign = this.campaigns.get(message.role());
 		if (campaign != null) {
 			campaign.receive(message);
+			this.runs.receive(message, campaign.campaign.term);
 		}
+	}
+
+	private void listed(Map<String, List<CandidateBoard.Entry>> candidates) {
+		this.campaigns.forEach((role, campaign) -> campaign.listed(candidates.getOrDefault(role, List.of())));
 	}
 
 }

@@ -1,6 +1,8 @@
 package io.quorumlock.election.campaign;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -24,9 +26,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * About once per retry interval, it asks the store who leads, and makes an attempt if the
  * role is free. It also makes an attempt when the leader's lease is due to expire, and as
- * soon as a message says that the role is free. If this instance is paused, cooling down
- * or only tracking the leader, it asks but never attempts. Used on the engine's thread
- * only, unless a method says otherwise.
+ * soon as a message says that the role is free, or the store that it is reserved for this
+ * instance. If this instance is paused, cooling down or only tracking the leader, it asks
+ * but never attempts. Used on the engine's thread only, unless a method says otherwise.
  */
 final class RoleAcquirer {
 
@@ -70,6 +72,11 @@ final class RoleAcquirer {
 	private volatile long activeAt;
 
 	private boolean stopped;
+
+	/** The term that this instance has given up, while it lets others go first, or 0. */
+	private long givenUpTerm;
+
+	private long leavesToOthersUntil;
 
 	/** The timer of the next query or attempt. There is never more than one. */
 	private Timers.@Nullable Timer next;
@@ -177,6 +184,25 @@ final class RoleAcquirer {
 		});
 	}
 
+	/**
+	 * Makes no attempt until the other candidates have had time to find the role free, or
+	 * one of them has led. That takes them up to one retry interval if they get no
+	 * messages, and a second one allows for a slow attempt.
+	 */
+	void leaveToOthers(Duration cooldown) {
+		this.givenUpTerm = this.leaders.lastTerm();
+		this.leavesToOthersUntil = this.context.nanos() + cooldown.plus(retryInterval().multipliedBy(2)).toNanos();
+	}
+
+	void stopLeavingToOthers() {
+		this.givenUpTerm = 0;
+	}
+
+	private boolean leavesToOthers() {
+		return this.givenUpTerm != 0 && this.givenUpTerm == this.leaders.lastTerm()
+				&& this.leavesToOthersUntil - this.context.nanos() > 0;
+	}
+
 	void endCooldown() {
 		if (this.cooldown != null && this.transitions.state() == LeadershipState.COOLDOWN) {
 			this.cooldown.cancel();
@@ -208,6 +234,16 @@ final class RoleAcquirer {
 		this.context.engine().queryOwner(this.request.lock(), this::leaderReported);
 	}
 
+	/** Asks the store who leads, and completes when the answer has been noted. */
+	CompletionStage<Void> refreshLeader() {
+		CompletableFuture<Void> done = new CompletableFuture<>();
+		this.context.engine().queryOwner(this.request.lock(), (report) -> {
+			this.leaders.saw(report);
+			done.complete(null);
+		});
+		return done;
+	}
+
 	private void leaderReported(OwnerReport report) {
 		this.leaders.saw(report);
 		// A leader that has stepped down may let its lease expire
@@ -216,7 +252,7 @@ final class RoleAcquirer {
 			this.firstAttempt.end();
 		}
 		if (mayTry() && report.quorum()) {
-			if (report.remaining().isZero()) {
+			if (report.remaining().isZero() || this.context.self().equals(report.successor())) {
 				attempt(Duration.ZERO);
 			}
 			else {
@@ -293,7 +329,7 @@ final class RoleAcquirer {
 	}
 
 	private boolean mayTry() {
-		return this.eligible.getAsBoolean() && this.transitions.state() == LeadershipState.STANDBY;
+		return this.eligible.getAsBoolean() && this.transitions.state() == LeadershipState.STANDBY && !leavesToOthers();
 	}
 
 	private Duration retryInterval() {

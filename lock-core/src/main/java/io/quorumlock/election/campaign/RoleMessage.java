@@ -31,12 +31,20 @@ sealed interface RoleMessage {
 			case "withdraws" -> new Withdraws(fields.next(), fields.next());
 			case "end" -> new StepDownRequested(fields.next(), fields.number(), fields.optional().orElse(null),
 					duration(fields), duration(fields));
+			case "polls" -> new Polls(fields.next());
+			case "may-run" -> new RunProposed(run(fields));
+			case "will-run" -> new RunAgreed(fields.next(), fields.next());
+			case "run" -> run(fields);
 			default -> null;
 		});
 	}
 
 	private static Candidate candidate(LineCodec fields) {
 		return new Candidate(fields.next(), Integer.parseInt(fields.next()));
+	}
+
+	private static RunRequested run(LineCodec fields) {
+		return new RunRequested(fields.next(), fields.number(), fields.next(), fields.rest());
 	}
 
 	private static @Nullable Duration duration(LineCodec fields) {
@@ -116,6 +124,59 @@ sealed interface RoleMessage {
 		@Override
 		public String encode() {
 			return LineCodec.join("end", this.role, this.term, this.successor, this.cooldown, this.drainTimeout);
+		}
+
+	}
+
+	/** A candidate gets no messages, so the others have to use the mailbox too. */
+	record Polls(String role) implements RoleMessage {
+
+		@Override
+		public String encode() {
+			return LineCodec.join("polls", this.role);
+		}
+
+	}
+
+	/**
+	 * A command to the leader of a term to run a job.
+	 *
+	 * @param id a random id, so that the job runs once however often the command arrives
+	 */
+	record RunRequested(String role, long term, String id, String job) implements RoleMessage {
+
+		@Override
+		public String encode() {
+			return encode("run");
+		}
+
+		private String encode(String word) {
+			return LineCodec.join(word, this.role, this.term, this.id, this.job);
+		}
+
+	}
+
+	/** Asks whether the leader would carry out a command to run a job. */
+	record RunProposed(RunRequested request) implements RoleMessage {
+
+		@Override
+		public String role() {
+			return this.request.role();
+		}
+
+		@Override
+		public String encode() {
+			return this.request.encode("may-run");
+		}
+
+	}
+
+	/** The leader would carry out the command with this id. */
+	record RunAgreed(String role, String id) implements RoleMessage {
+
+		@Override
+		public String encode() {
+			return LineCodec.join("will-run", this.role, this.id);
 		}
 
 	}

@@ -42,6 +42,9 @@ final class RoleMessageHandler {
 		else if (message instanceof RoleMessage.Withdraws withdraws) {
 			this.campaign.candidates.withdrew(withdraws.instanceId());
 		}
+		else if (message instanceof RoleMessage.Polls) {
+			this.campaign.channel.board.otherPolls();
+		}
 		else if (message instanceof RoleMessage.StepDownRequested request) {
 			this.commands.handle(request);
 		}

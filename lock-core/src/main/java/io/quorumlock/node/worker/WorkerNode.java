@@ -214,6 +214,14 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 
 	/** Asks the store on the worker. The result completes on the engine's thread. */
 	public final <T> CompletionStage<T> ask(Question<T> question) {
+		return ask(COMPARING, question);
+	}
+
+	/**
+	 * Asks the store on the worker, and gives the connection up if the question fails.
+	 * @param activity names the question in the log
+	 */
+	public final <T> CompletionStage<T> ask(String activity, Question<T> question) {
 		CompletableFuture<T> result = new CompletableFuture<>();
 		execute(() -> {
 			C current = this.connection;
@@ -228,7 +236,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 				result.completeExceptionally(ex);
 			}
 			catch (Exception ex) {
-				lost(COMPARING, ex);
+				lost(activity, ex);
 				result.completeExceptionally(ex);
 			}
 		});

@@ -2,6 +2,7 @@ package io.quorumlock.quorum.engine;
 
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.FencingToken;
@@ -10,6 +11,7 @@ import io.quorumlock.LossCause;
 import io.quorumlock.event.ForcedReleaseRequested;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.internal.ReadWriteLockNames;
+import io.quorumlock.quorum.command.CommandKind;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumLease;
@@ -17,8 +19,8 @@ import io.quorumlock.status.NodeOwnerReport;
 
 /**
  * Takes locks away from their holders at an operator's request. If the holder is on
- * another instance, this class sends that instance a message through the nodes. The other
- * instance acts on the message only if it accepts forced releases.
+ * another instance, this class sends that instance a command through the store. The other
+ * instance acts on the command only if it accepts forced releases.
  */
 final class ForcedReleaseHandler {
 
@@ -53,26 +55,30 @@ final class ForcedReleaseHandler {
 
 	/**
 	 * Asks the nodes which instance holds a lock, and asks that instance to release it.
-	 * @return a stage with the public id of that instance, which is empty if the nodes
-	 * name no other instance with that token
+	 * @return a stage with the outcome, which is empty if the nodes name no other
+	 * instance with that token
 	 */
-	CompletionStage<Optional<String>> request(LockName lock, FencingToken token) {
-		return this.monitor.queryOwner(lock).thenApply((reports) -> {
-			Optional<String> holder = reports.stream()
+	CompletionStage<Optional<ForcedReleaseReport>> request(LockName lock, FencingToken token) {
+		return this.monitor.queryOwner(lock)
+			.thenCompose((reports) -> reports.stream()
 				.filter((node) -> token.equals(node.token()))
 				.map(NodeOwnerReport::holder)
 				.filter(Objects::nonNull)
 				.filter((instance) -> !instance.equals(self()))
-				.findFirst();
-			holder.ifPresent((instance) -> request(lock, token, instance));
-			return holder;
-		});
+				.findFirst()
+				.map((holder) -> request(lock, token, holder).thenApply(Optional::of))
+				.orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
 	}
 
-	private void request(LockName lock, FencingToken token, String holder) {
+	private CompletionStage<ForcedReleaseReport> request(LockName lock, FencingToken token, String holder) {
 		String name = this.engine.settings().fullNames(lock).get(0);
-		this.engine.announce(channel(), new ForcedReleaseRequest(holder, self(), token, name).text());
-		this.events.onEvent(new ForcedReleaseRequested(lock, token, self(), holder));
+		String text = new ForcedReleaseRequest(holder, self(), token, name).text();
+		return this.monitor.commands().send(CommandKind.FORCE, holder, channel(), text).thenApply((delivery) -> {
+			if (!delivery.isRefusal()) {
+				this.events.onEvent(new ForcedReleaseRequested(lock, token, self(), holder));
+			}
+			return new ForcedReleaseReport(holder, delivery);
+		});
 	}
 
 	/**
@@ -83,6 +89,7 @@ final class ForcedReleaseHandler {
 		if (!this.accepts) {
 			this.accepts = true;
 			this.engine.listen(channel(), this::heard);
+			this.monitor.commands().accept(CommandKind.FORCE, this::heard);
 		}
 	}
 

@@ -15,6 +15,7 @@ import io.quorumlock.LossCause;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.HeldLockQuery;
+import io.quorumlock.quorum.command.CommandRouter;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumCheckpoint;
@@ -41,6 +42,8 @@ public final class LockMonitor {
 
 	private final VotingNodes nodes;
 
+	private final CommandRouter commands;
+
 	private final ForcedReleaseHandler forced;
 
 	LockMonitor(LockEngine engine, LockListeners events, LockQueues queues, VotingNodes nodes, LeaseGroups groups) {
@@ -48,7 +51,13 @@ public final class LockMonitor {
 		this.events = events;
 		this.queues = queues;
 		this.nodes = nodes;
+		this.commands = new CommandRouter(nodes, groups, engine.entropy());
 		this.forced = new ForcedReleaseHandler(engine, this, events, groups);
+	}
+
+	/** Returns the way of commands to and from other instances. */
+	public CommandRouter commands() {
+		return this.commands;
 	}
 
 	/**
@@ -138,13 +147,12 @@ public final class LockMonitor {
 
 	/**
 	 * Asks the instance that holds a lock to take it away from its holder. The request
-	 * travels through the nodes. Nothing confirms that it arrives, or that the instance
-	 * {@linkplain #acceptForcedReleases() accepts} it.
-	 * @return a stage with the public id of the instance that was asked, which is empty
-	 * if the nodes name no other instance with that token. It completes on the engine
-	 * thread
+	 * travels through the store. If it travels as a message, nothing confirms that the
+	 * instance {@linkplain #acceptForcedReleases() accepts} it.
+	 * @return a stage with the outcome, which is empty if the nodes name no other
+	 * instance with that token. It completes on the engine thread
 	 */
-	public CompletionStage<Optional<String>> requestForcedRelease(LockName lock, FencingToken token) {
+	public CompletionStage<Optional<ForcedReleaseReport>> requestForcedRelease(LockName lock, FencingToken token) {
 		return this.forced.request(lock, token);
 	}
 

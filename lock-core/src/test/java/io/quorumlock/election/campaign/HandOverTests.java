@@ -432,7 +432,7 @@ class HandOverTests {
 		this.cluster.pass(Duration.ofSeconds(1));
 		long term = this.first.leadership().term().orElseThrow().value();
 		assertThat(command(this.second, new LeadershipCommand.StepDown(term - 1, null, null)))
-			.isEqualTo(CommandResult.FORWARDED);
+			.isEqualTo(CommandResult.WRONG_TERM);
 		this.cluster.pass(Duration.ofMillis(15));
 		assertThat(this.first.leads()).isTrue();
 		assertThat(command(this.second, new LeadershipCommand.StepDown(term, null, null)))
@@ -468,7 +468,7 @@ class HandOverTests {
 		assertThat(one.leads()).isTrue();
 	}
 
-	/** The guide recommends this command for the databases that pass no messages. */
+	/** A store without a mailbox may lose all messages too. */
 	@Test
 	void stepDownWithALongCooldownMovesTheRoleWithoutMessages() {
 		RoleSettings polling = Roles.withLease(RoleSettings.defaults(), Duration.ofSeconds(30), Duration.ofSeconds(5));

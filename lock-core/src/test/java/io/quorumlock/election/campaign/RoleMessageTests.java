@@ -32,8 +32,17 @@ class RoleMessageTests {
 						Duration.ofMillis(1500), Duration.ZERO)));
 	}
 
+	/** What version 1.0 has added. */
+	static Stream<Arguments> newerTexts() {
+		RoleMessage.RunRequested run = new RoleMessage.RunRequested("reports", 5, "a1", "nightly report");
+		return Stream.of(arguments("polls reports", new RoleMessage.Polls("reports")),
+				arguments("run reports 5 a1 nightly report", run),
+				arguments("may-run reports 5 a1 nightly report", new RoleMessage.RunProposed(run)),
+				arguments("will-run reports a1", new RoleMessage.RunAgreed("reports", "a1")));
+	}
+
 	@ParameterizedTest
-	@MethodSource("texts")
+	@MethodSource({ "texts", "newerTexts" })
 	void isReadAsItWasWritten(String text, RoleMessage notice) {
 		assertThat(RoleMessage.decode(text)).isEqualTo(notice);
 		assertThat(notice.encode()).isEqualTo(text);

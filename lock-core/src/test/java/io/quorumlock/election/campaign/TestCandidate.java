@@ -3,6 +3,7 @@ package io.quorumlock.election.campaign;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -15,6 +16,8 @@ import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedMailbox;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * An instance of the simulation that campaigns for one role and remembers what it is
@@ -64,9 +67,16 @@ final class TestCandidate {
 	}
 
 	CommandResult command(LeadershipCommand command, Runnable passTime) {
-		CompletionStage<CommandResult> stage = leadership().command(command);
-		passTime.run();
-		return stage.toCompletableFuture().join();
+		return await(leadership().command(command), passTime);
+	}
+
+	static <T> T await(CompletionStage<T> stage, Runnable passTime) {
+		CompletableFuture<T> result = stage.toCompletableFuture();
+		for (int i = 0; i < 10_000 && (i == 0 || !result.isDone()); i++) {
+			passTime.run();
+		}
+		assertThat(result).isDone();
+		return result.join();
 	}
 
 	<T extends LeadershipEvent> T last(Class<T> type) {

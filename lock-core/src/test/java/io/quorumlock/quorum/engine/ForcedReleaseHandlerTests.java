@@ -165,7 +165,7 @@ class ForcedReleaseHandlerTests {
 		var asked = monitor(this.asker).requestForcedRelease(ORDER, token).toCompletableFuture();
 		this.cluster.pass(QuorumSettings.DEFAULT_STORE_TIMEOUT);
 		assertThat(asked).isDone();
-		return asked.join();
+		return asked.join().map(ForcedReleaseReport::holder);
 	}
 
 	private static LockMonitor monitor(Client client) {

@@ -10,7 +10,9 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LossCause;
 import io.quorumlock.event.LockEvent;
+import io.quorumlock.quorum.command.Delivery;
 import io.quorumlock.quorum.engine.Call;
+import io.quorumlock.quorum.engine.ForcedReleaseReport;
 import io.quorumlock.quorum.engine.LockMonitor;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
@@ -113,12 +115,12 @@ class ReadWriteLockViewTests {
 		Lease other = this.tenants.hold(this.operator, READ);
 		Call writer = this.tenants.ask(this.bob, WRITE);
 		assertThat(after(monitor(this.operator).requestForcedRelease(READ.lock(), readers.get(0).fencingToken())))
-			.contains("client-1");
+			.contains(new ForcedReleaseReport("client-1", Delivery.SENT));
 		assertThat(readers).extracting(monitor(this.ann)::lossCause).containsOnly(LossCause.FORCED);
 		assertThat(other.isHeld()).isTrue();
 		assertThat(after(monitor(this.operator).forceRelease(READ.lock(), other.fencingToken()))).isTrue();
 		assertThat(after(monitor(this.operator).requestForcedRelease(READ.lock(), writer.lease().fencingToken())))
-			.contains("client-2");
+			.contains(new ForcedReleaseReport("client-2", Delivery.SENT));
 		assertThat(monitor(this.bob).lossCause(writer.lease())).isEqualTo(LossCause.FORCED);
 		this.tenants.assertNothingIsLeft(this.ann, this.bob, this.operator);
 	}

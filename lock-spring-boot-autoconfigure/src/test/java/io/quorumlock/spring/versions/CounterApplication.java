@@ -21,6 +21,7 @@ import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
+import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.RealTime;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +129,9 @@ class CounterApplication {
 					}
 					else if (words[0].equals("begin-sweep")) {
 						Bookmarks.beginSweep(words[1]);
+					}
+					else if (words[0].equals("step-down")) {
+						answer = context.getBean(CounterApplication.class).stepDown();
 					}
 					else if (words[0].equals("code-sources")) {
 						answer = ClassLoader.getSystemClassLoader()
@@ -249,6 +253,11 @@ class CounterApplication {
 	private void lead() {
 		Await.until("it leads", this.leadership::isLeader);
 		observeTerm();
+	}
+
+	private String stepDown() {
+		Await.until("a leader is known", () -> this.leadership.leader().isPresent());
+		return this.leadership.command(LeadershipCommand.StepDown.now()).toCompletableFuture().join().name();
 	}
 
 	/** Leaves behind something of each kind that a store can hold. */

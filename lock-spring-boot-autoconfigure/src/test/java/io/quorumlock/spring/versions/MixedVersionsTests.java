@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -355,6 +356,23 @@ class MixedVersionsTests {
 	private static String digest(int document) throws NoSuchAlgorithmException {
 		byte[] digest = MessageDigest.getInstance("SHA-256").digest(new byte[] { (byte) document });
 		return "bytes " + HexFormat.of().formatHex(digest);
+	}
+
+	/** The last release does not read the mailbox, and shares its table with it. */
+	@ParameterizedTest
+	@EnumSource(Product.class)
+	void commandForAReleasedLeaderArrivesOrIsRefused(Product product) throws Exception {
+		use("1.0-rc1", product, "command");
+		start(this.released);
+		ledger.add(this.released);
+		this.released.run("lead");
+		start(present);
+		ledger.add(present);
+		boolean hasMessages = product == Product.POSTGRESQL || product.dialect() == null;
+		assertThat(present.ask("step-down")).isEqualTo(hasMessages ? "FORWARDED" : "NO_LEADER");
+		ledger.add(this.released, present);
+		(hasMessages ? present : this.released).run("lead");
+		check();
 	}
 
 	/** Version 0.1 keeps its locks elsewhere, so the nodes must not be shared with it. */

@@ -1,14 +1,21 @@
 package io.quorumlock.spring.autoconfigure.actuate;
 
+import io.quorumlock.election.LeaderElection;
+import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.actuate.JobRunForwarder;
 import io.quorumlock.spring.actuate.LockJobsEndpoint;
 import io.quorumlock.spring.actuate.LockJobsEndpointWebExtension;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.time.TimeSource;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
+import org.springframework.boot.actuate.endpoint.Access;
+import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
+import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -16,7 +23,9 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Lazy;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the {@link LockJobsEndpoint}.
@@ -27,17 +36,34 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnBean(JobCoordinator.class)
 public final class LockJobsEndpointAutoConfiguration {
 
+	private static final EndpointId ID = EndpointId.of("lockjobs");
+
+	// Not lazy, because another instance may ask for a run before this instance's
+	// endpoint is first called.
+	@Bean
+	@Lazy(false)
+	JobRunForwarder lockJobRunForwarder(JobCoordinator coordinator, Jobs jobs, ObjectProvider<LeaderElection> elections,
+			ObjectProvider<EndpointAccessResolver> access, ApplicationEventPublisher events) {
+		QuorumLeaderElection election = (elections.getIfUnique() instanceof QuorumLeaderElection own) ? own : null;
+		JobRunForwarder runs = new JobRunForwarder(coordinator.registry(), jobs, election, events);
+		EndpointAccessResolver resolver = access.getIfAvailable();
+		if (election != null && resolver != null && resolver.accessFor(ID, Access.READ_ONLY) == Access.UNRESTRICTED) {
+			election.acceptRuns(runs);
+		}
+		return runs;
+	}
+
 	@Bean
 	@ConditionalOnMissingBean
-	LockJobsEndpoint lockJobsEndpoint(JobCoordinator coordinator, Jobs jobs) {
-		return new LockJobsEndpoint(coordinator, jobs);
+	LockJobsEndpoint lockJobsEndpoint(JobCoordinator coordinator, JobRunForwarder runs) {
+		return new LockJobsEndpoint(coordinator, runs);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
-	LockJobsEndpointWebExtension lockJobsEndpointWebExtension(Jobs jobs, TimeSource time) {
-		return new LockJobsEndpointWebExtension(jobs, time);
+	LockJobsEndpointWebExtension lockJobsEndpointWebExtension(Jobs jobs, JobRunForwarder runs, TimeSource time) {
+		return new LockJobsEndpointWebExtension(jobs, runs, time);
 	}
 
 	@Bean

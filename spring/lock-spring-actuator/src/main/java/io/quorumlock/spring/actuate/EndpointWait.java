@@ -5,6 +5,8 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
+import io.quorumlock.election.LeaderElection;
+import io.quorumlock.election.campaign.QuorumLeaderElection;
 import org.jspecify.annotations.Nullable;
 
 /** Lets an endpoint wait for an answer of the lock engine or the election. */
@@ -15,6 +17,18 @@ public final class EndpointWait {
 	private static final long LIMIT_SECONDS = 10;
 
 	private EndpointWait() {
+	}
+
+	/** Brings the candidates of all roles up to date, as far as the store answers. */
+	public static void awaitCandidates(LeaderElection election) {
+		try {
+			if (election instanceof QuorumLeaderElection own) {
+				await(own.refreshCandidates());
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
 	}
 
 	/** Returns the answer, or {@code null} if it has failed or has not come in time. */

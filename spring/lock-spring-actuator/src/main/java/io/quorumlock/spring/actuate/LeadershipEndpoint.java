@@ -4,11 +4,12 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.RoleStatus;
+import io.quorumlock.election.campaign.CommandReport;
+import io.quorumlock.election.campaign.QuorumLeaderElection;
 
 import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -34,6 +35,7 @@ public class LeadershipEndpoint {
 
 	@ReadOperation
 	public LeadershipDescriptor leadership() {
+		EndpointWait.awaitCandidates(this.election);
 		Map<String, RoleStatus> roles = new TreeMap<>();
 		this.election.roles().forEach((role) -> roles.put(role, this.election.leadership(role).status()));
 		return new LeadershipDescriptor(this.election.instanceId(), roles);
@@ -44,7 +46,11 @@ public class LeadershipEndpoint {
 	 */
 	@ReadOperation
 	public @Nullable RoleStatus role(@Selector String role) {
-		return knows(role) ? this.election.leadership(role).status() : null;
+		if (!knows(role)) {
+			return null;
+		}
+		EndpointWait.awaitCandidates(this.election);
+		return this.election.leadership(role).status();
 	}
 
 	/**
@@ -88,8 +94,10 @@ public class LeadershipEndpoint {
 
 	private CommandOutcome command(String role, LeadershipCommand command) {
 		try {
-			CommandResult result = EndpointWait.await(this.election.leadership(role).command(command));
-			return (result != null) ? CommandOutcome.of(result) : noAnswer();
+			CommandReport report = EndpointWait
+				.await((this.election instanceof QuorumLeaderElection own) ? own.command(role, command)
+						: this.election.leadership(role).command(command).thenApply(CommandReport::of));
+			return (report != null) ? CommandOutcome.of(report, "leadership") : noAnswer();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

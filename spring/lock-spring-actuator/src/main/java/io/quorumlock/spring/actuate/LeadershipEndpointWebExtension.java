@@ -2,8 +2,6 @@ package io.quorumlock.spring.actuate;
 
 import java.time.Duration;
 
-import io.quorumlock.election.CommandResult;
-
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -29,26 +27,7 @@ public class LeadershipEndpointWebExtension {
 			@Nullable String to, @Nullable Long expectedTerm, @Nullable Duration cooldown,
 			@Nullable Duration drainTimeout) {
 		CommandOutcome outcome = this.delegate.command(role, action, to, expectedTerm, cooldown, drainTimeout);
-		return new WebEndpointResponse<>(outcome, status(outcome.result()));
-	}
-
-	private static int status(String result) {
-		return switch (result) {
-			case CommandOutcome.UNKNOWN_ROLE -> WebEndpointResponse.STATUS_NOT_FOUND;
-			case CommandOutcome.INVALID -> WebEndpointResponse.STATUS_BAD_REQUEST;
-			case CommandOutcome.NO_ANSWER -> WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
-			default -> status(CommandResult.valueOf(result));
-		};
-	}
-
-	private static int status(CommandResult result) {
-		return switch (result) {
-			case DONE -> WebEndpointResponse.STATUS_OK;
-			case FORWARDED -> 202;
-			// The role exists, but its state does not allow the command
-			case WRONG_TERM, NO_LEADER, NOT_CAMPAIGNING -> 409;
-			case UNKNOWN_CANDIDATE -> 422;
-		};
+		return new WebEndpointResponse<>(outcome, outcome.status());
 	}
 
 }

@@ -2,7 +2,7 @@ package io.quorumlock.spring.actuate;
 
 import java.util.List;
 
-import io.quorumlock.job.Jobs;
+import io.quorumlock.election.CommandResult;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import org.jspecify.annotations.Nullable;
@@ -24,10 +24,10 @@ public class LockJobsEndpoint {
 
 	private final JobCoordinator coordinator;
 
-	private final Jobs jobs;
+	private final JobRunForwarder runs;
 
-	public LockJobsEndpoint(JobCoordinator coordinator, Jobs jobs) {
-		this.jobs = jobs;
+	public LockJobsEndpoint(JobCoordinator coordinator, JobRunForwarder runs) {
+		this.runs = runs;
 		this.coordinator = coordinator;
 	}
 
@@ -52,13 +52,20 @@ public class LockJobsEndpoint {
 	}
 
 	/**
-	 * Starts a run of a job on this instance, whether or not the job is due. Does not
-	 * wait for the run to end.
+	 * Starts a run of a job on this instance or on the job's leader, whether or not the
+	 * job is due. Does not wait for the run to end.
 	 */
 	@WriteOperation
 	public void run(@Selector String name) {
+		CommandOutcome outcome = request(name);
+		if (outcome != null && !outcome.result().equals(CommandResult.FORWARDED.name())) {
+			throw new InvalidEndpointRequestException(outcome.message(), outcome.message());
+		}
+	}
+
+	private @Nullable CommandOutcome request(String name) {
 		try {
-			this.jobs.run(name);
+			return this.runs.request(name);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new InvalidEndpointRequestException("There is no scheduled method '" + name + "'",

@@ -36,16 +36,19 @@ public class LockJobsEndpointWebExtension {
 
 	private final Jobs jobs;
 
+	private final JobRunForwarder runs;
+
 	private final Ticker ticker;
 
-	public LockJobsEndpointWebExtension(Jobs jobs, Ticker ticker) {
+	public LockJobsEndpointWebExtension(Jobs jobs, JobRunForwarder runs, Ticker ticker) {
 		this.jobs = jobs;
+		this.runs = runs;
 		this.ticker = ticker;
 	}
 
 	/**
-	 * Runs, pauses or resumes a job. For a run, the response has no body and is sent
-	 * without waiting for the run to end.
+	 * Runs, pauses or resumes a job. The response to a run does not wait for its end, and
+	 * has no body if the run starts on this instance.
 	 */
 	@WriteOperation
 	public WebEndpointResponse<CommandOutcome> command(@Selector String name, @Nullable String action,
@@ -54,8 +57,9 @@ public class LockJobsEndpointWebExtension {
 			Assert.isTrue(until == null || "pause".equals(action), "'until' is only allowed with the action pause");
 			return switch (Objects.requireNonNullElse(action, "run")) {
 				case "run" -> {
-					this.jobs.run(name);
-					yield new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
+					CommandOutcome outcome = this.runs.request(name);
+					yield (outcome != null) ? new WebEndpointResponse<>(outcome, outcome.status())
+							: new WebEndpointResponse<>(WebEndpointResponse.STATUS_NO_CONTENT);
 				}
 				case "pause" -> done(pause(name, (until != null) ? time(until) : null));
 				case "resume" -> {

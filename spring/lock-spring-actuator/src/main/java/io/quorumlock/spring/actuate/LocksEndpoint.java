@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
+import io.quorumlock.quorum.engine.ForcedReleaseReport;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.spring.actuate.LocksDescriptor.HoldingDescriptor;
 import io.quorumlock.spring.actuate.LocksDescriptor.LockDescriptor;
@@ -129,16 +130,12 @@ public class LocksEndpoint {
 		if (Boolean.TRUE.equals(done)) {
 			return new ForcedRelease(ForcedRelease.DONE, "Taken away from its holder");
 		}
-		Optional<String> asked = (done != null)
+		Optional<ForcedReleaseReport> asked = (done != null)
 				? EndpointWait.await(this.engine.monitor().requestForcedRelease(lock, token)) : null;
 		if (asked == null) {
-			return new ForcedRelease(ForcedRelease.NO_ANSWER,
-					"No answer yet: the lock may still be released, so check it again");
+			return ForcedRelease.noAnswer();
 		}
-		return asked
-			.map((instance) -> new ForcedRelease(ForcedRelease.ASKED, "Instance " + instance
-					+ " was asked to release it. If the lock is still held under that token in a moment, send the "
-					+ "request to that instance"))
+		return asked.map(ForcedRelease::of)
 			.orElseGet(() -> new ForcedRelease(ForcedRelease.NOT_HELD,
 					"According to the store, no instance holds " + lock + " under token " + token.value()
 							+ ". Use the token that this endpoint reports for the lock"));

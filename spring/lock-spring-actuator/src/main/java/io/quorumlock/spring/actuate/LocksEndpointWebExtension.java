@@ -34,7 +34,7 @@ public class LocksEndpointWebExtension {
 		return new WebEndpointResponse<>(outcome, switch (outcome.result()) {
 			case ForcedRelease.DONE -> WebEndpointResponse.STATUS_OK;
 			case ForcedRelease.ASKED -> STATUS_ACCEPTED;
-			case ForcedRelease.NOT_HELD -> STATUS_CONFLICT;
+			case ForcedRelease.NOT_HELD, ForcedRelease.UNREACHABLE -> STATUS_CONFLICT;
 			case ForcedRelease.INVALID -> WebEndpointResponse.STATUS_BAD_REQUEST;
 			default -> WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE;
 		});

@@ -261,6 +261,15 @@ final class JdbcConnection implements WorkerConnection {
 		return this.dialect;
 	}
 
+	SqlLeaseTables tables() {
+		return this.tables;
+	}
+
+	/** Notes that a statement has just succeeded, so that the next one needs no test. */
+	void noteUse() {
+		this.usedAt = this.ticker.nanos();
+	}
+
 	boolean canListen() {
 		return this.tables.canListen();
 	}

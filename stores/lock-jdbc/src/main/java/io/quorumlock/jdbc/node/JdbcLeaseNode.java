@@ -15,6 +15,7 @@ import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.TableLocation;
 import io.quorumlock.jdbc.store.UnstableMarkerException;
 import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.Mailbox;
 import io.quorumlock.node.NodeMessage;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
@@ -27,8 +28,8 @@ import org.slf4j.event.Level;
 
 /**
  * A voting node that keeps its state in a database. {@link WorkerNode} runs its
- * statements and reconnects it; this class adds the notifications of PostgreSQL and the
- * roll call.
+ * statements and reconnects it; this class adds the notifications of PostgreSQL, the
+ * mailbox and the roll call.
  */
 public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 
@@ -43,6 +44,8 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	private final RollCallParticipant participant;
 
 	private final ReconnectState reconnectState;
+
+	private final JdbcMailbox mailbox;
 
 	private volatile @Nullable TableLocation location;
 
@@ -68,6 +71,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 				this::testConnection);
 		this.participant = new RollCallParticipant(guard.member(), settings.rollCall());
 		this.reconnectState = new ReconnectState(name, settings.tablePrefix(), ticker);
+		this.mailbox = new JdbcMailbox(this, guard.member(), failures());
 		failures().leaveToStatus((failure) -> failure instanceof SQLException sql && DatabaseFailure.isOutage(sql));
 	}
 
@@ -115,6 +119,11 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 	}
 
 	@Override
+	public Optional<Mailbox> mailbox() {
+		return Optional.of(this.mailbox);
+	}
+
+	@Override
 	public void submit(List<Operation> operations, Consumer<BatchResult> result) {
 		if (connected() && (operations.size() != 1 || !(operations.get(0) instanceof Operation.Heartbeat))) {
 			this.notifications.nodeUsed();
@@ -148,6 +157,7 @@ public final class JdbcLeaseNode extends WorkerNode<JdbcConnection> {
 			requireIncarnation(opened);
 		}
 		this.connections++;
+		this.mailbox.opened(opened);
 		this.location = opened.location();
 		this.url = opened.url();
 		this.product = opened.dialect().product();

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.function.Supplier;
 
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.IncarnationMarker;
@@ -44,6 +45,9 @@ public class SqlLeaseTables implements LeaseTables {
 	private final PresenceLock presence;
 
 	private @Nullable Incarnation lastIncarnation;
+
+	/** Supplies the mark for the sessions, if this instance polls. */
+	private @Nullable Supplier<String> mark;
 
 	private boolean used;
 
@@ -134,6 +138,16 @@ public class SqlLeaseTables implements LeaseTables {
 	/** Whether messages reach a connection like this one. */
 	public boolean canListen() {
 		return false;
+	}
+
+	/** Stores a {@link PollingMark} with each session that is opened or renewed. */
+	public final void markSessions(Supplier<String> current) {
+		this.mark = current;
+	}
+
+	private String channelOf(SessionRecord session) {
+		return (this.mark != null) ? PollingMark.addTo(session.replyChannel(), this.mark.get())
+				: session.replyChannel();
 	}
 
 	@Override
@@ -366,13 +380,13 @@ public class SqlLeaseTables implements LeaseTables {
 	@Override
 	public boolean add(SessionId id, SessionRecord session) throws SQLException {
 		this.status.beforeOpening(id);
-		return this.runner.change(this.sql.openSession, id.reveal(), session.holder(), session.replyChannel(),
+		return this.runner.change(this.sql.openSession, id.reveal(), session.holder(), channelOf(session),
 				session.connection(), session.expiresAt(), session.incarnation());
 	}
 
 	@Override
 	public boolean change(SessionId id, SessionRecord former, SessionRecord next) throws SQLException {
-		return this.runner.change(this.sql.renewSession, next.holder(), next.replyChannel(), next.connection(),
+		return this.runner.change(this.sql.renewSession, next.holder(), channelOf(next), next.connection(),
 				next.expiresAt(), id.reveal(), former.connection(), former.expiresAt());
 	}
 

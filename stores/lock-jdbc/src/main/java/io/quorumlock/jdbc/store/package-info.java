@@ -17,9 +17,9 @@
  * <p>
  * The rows of {@code lock_session} whose ids begin with {@code @} or {@code e.} are no
  * sessions. They hold the node's metadata ({@link StoredNodeMetadata}), the bookmark of
- * the cleanup ({@link BookmarkRow}), and the membership view with its entries
- * ({@link MembershipRows}). {@link ProtocolFlagColumn} describes how row 1 of
- * {@code lock_node} stores the flag.
+ * the cleanup ({@link BookmarkRow}), the mailbox ({@link MailboxRows}), and the
+ * membership view with its entries ({@link MembershipRows}). {@link ProtocolFlagColumn}
+ * describes how row 1 of {@code lock_node} stores the flag.
  */
 @NullMarked
 package io.quorumlock.jdbc.store;

@@ -127,8 +127,15 @@ final class ConsolePage {
 		return "<dl id=\"lock-summary\">" + this.overview.store().tile() + locksTile() + leadersTile()
 				+ Html.tile((losses == 0) ? "good" : "bad", "Lost locks",
 						(losses == 0) ? "None" : (losses > MAX_LOSSES) ? "More than " + MAX_LOSSES : "" + losses,
-						"in the last hour")
+						"in the last hour" + scope())
 				+ this.jobs.tile() + "</dl>";
+	}
+
+	/**
+	 * Says whose waits and losses the page shows, unless it shows those of all instances.
+	 */
+	private String scope() {
+		return this.overview.isHistoryLocal() ? ", on " + Html.escape(this.overview.instance()) + " only" : "";
 	}
 
 	private String locksTile() {
@@ -308,7 +315,7 @@ final class ConsolePage {
 	private String waits() {
 		HolderTimeline holders = new HolderTimeline(this.overview.at(), this.overview.holds(), granted());
 		Set<String> shown = new HashSet<>();
-		return Html.section("waits", "Longest waits of the last ten minutes",
+		return Html.section("waits", "Longest waits of the last ten minutes" + scope(),
 				Html.table(List.of("Lock", "Waited", "By", "Held in the last 30 seconds by"), this.overview.waits()
 					.stream()
 					.filter((event) -> shown.add(event.subject()))
@@ -321,7 +328,7 @@ final class ConsolePage {
 
 	private String losses() {
 		return Html
-			.section("losses", "Locks that were lost in the last hour",
+			.section("losses", "Locks that were lost in the last hour" + scope(),
 					Html.table(List.of("Lock", "Instance", "At", "Why"),
 							this.overview.losses()
 								.stream()

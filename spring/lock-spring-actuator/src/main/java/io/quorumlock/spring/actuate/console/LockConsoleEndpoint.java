@@ -118,6 +118,9 @@ public class LockConsoleEndpoint {
 		this.engine.probe(probe::complete);
 		HeldLocks held = await(this.engine.monitor().heldLocks(), new HeldLocks(List.of(), false));
 		QuorumHealth health = await(probe, new QuorumHealth(this.engine.settings().quorum(), List.of()));
+		if (held.complete()) {
+			EndpointWait.awaitCandidates(this.election);
+		}
 		ConsoleOverview overview = overview(held, health);
 		return new ConsolePage(overview,
 				new JobTable(await(jobs, this.coordinator.status()), overview.at(), this.links.jobs()),
@@ -167,7 +170,7 @@ public class LockConsoleEndpoint {
 				new StoreTable(health, (this.store != null) ? this.store.products().get() : Map.of()),
 				new HeldLocks(locks, held.complete()), roles(held), this.history.latest(HistoryEvent.Kind.WAITED),
 				this.history.latest(HistoryEvent.Kind.HELD), this.history.latest(HistoryEvent.Kind.LOST),
-				this.history.latest(HistoryEvent.Kind.LED));
+				this.history.latest(HistoryEvent.Kind.LED), this.engine.monitor().commands().polls());
 	}
 
 	private List<ConsoleOverview.Role> roles(HeldLocks held) {

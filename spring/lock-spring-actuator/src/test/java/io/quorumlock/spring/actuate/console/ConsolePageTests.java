@@ -49,12 +49,22 @@ class ConsolePageTests {
 
 	private boolean complete = true;
 
+	private boolean isHistoryLocal;
+
 	private QuorumHealth health = new QuorumHealth(2,
 			List.of(new NodeHealth("one", true, true, Duration.ofMillis(1), "CLOSED", ""),
 					new NodeHealth("two", true, false, Duration.ofMillis(1), "CLOSED", ""),
 					new NodeHealth("three", false, false, null, "OPEN", "connection refused")));
 
 	private InstanceTable instances = new InstanceTable(List.of(), Set.of());
+
+	@Test
+	void lossesAndWaitsOfOneInstanceDoNotPassForThoseOfAll() {
+		assertThat(text()).contains("Lost locks None in the last hour ").doesNotContain("on a only");
+		this.isHistoryLocal = true;
+		assertThat(text()).contains("Lost locks None in the last hour, on a only", "ten minutes, on a only",
+				"lost in the last hour, on a only");
+	}
 
 	@Test
 	void lostLeaseEndsWhenTheNextOneBegins() {
@@ -200,7 +210,7 @@ class ConsolePageTests {
 		return new ConsolePage(
 				new ConsoleOverview("a", "shop", NOW, new StoreTable(this.health, Map.of("db", "PostgreSQL")),
 						new HeldLocks(this.locks, this.complete), this.roles, this.waits, this.holds, this.losses,
-						this.terms),
+						this.terms, this.isHistoryLocal),
 				new JobTable(List.of(), NOW, null), this.instances, new ConsoleLinks("console", "locks", null, null),
 				(lock) -> lock.name().equals("nightly"))
 			.html();

@@ -1,0 +1,154 @@
+package io.quorumlock.quorum.command;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.LineCodec;
+import io.quorumlock.node.Mailbox;
+import io.quorumlock.node.Operation;
+import io.quorumlock.quorum.lease.LeaseGroups;
+import io.quorumlock.quorum.link.NodeResultCollector;
+import io.quorumlock.quorum.link.QuorumWait;
+import io.quorumlock.quorum.link.VotingNodes;
+import io.quorumlock.time.Entropy;
+import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends commands to other instances, and receives those that wait in the mailbox.
+ * <p>
+ * A command takes one of two ways. If its addressee has recorded in the store that it
+ * polls, the command is saved in the {@link Mailbox}. Otherwise it is published as a
+ * message, or refused if no message could arrive. An earlier version records nothing, so
+ * it is never left a command that it would not read.
+ * <p>
+ * Every command names a term or a token, which the addressee checks. Safety therefore
+ * never depends on this class. Only the engine thread uses it, unless a method says
+ * otherwise.
+ */
+@SuppressWarnings("FutureReturnValueIgnored")
+public final class CommandRouter {
+
+	/** How long the sender of a command waits, unless the store's timeout is longer. */
+	private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+	private final VotingNodes nodes;
+
+	private final Entropy entropy;
+
+	/** Is {@code null} unless all nodes may be unable to pass messages. */
+	private final @Nullable Mailbox mailbox;
+
+	private final @Nullable MailboxPoller poller;
+
+	public CommandRouter(VotingNodes nodes, LeaseGroups groups, Entropy entropy) {
+		this.nodes = nodes;
+		this.entropy = entropy;
+		this.mailbox = nodes.links().stream().allMatch((link) -> link.mailbox().isPresent())
+				? nodes.link(0).mailbox().orElseThrow() : null;
+		this.poller = (this.mailbox != null) ? new MailboxPoller(this.mailbox, nodes.thread(), groups) : null;
+	}
+
+	/** Returns whether this instance gets no messages. Any thread may call this. */
+	public boolean polls() {
+		return this.mailbox != null && this.mailbox.isPolled();
+	}
+
+	public @Nullable Mailbox mailbox() {
+		return this.mailbox;
+	}
+
+	/** Returns the poller, or {@code null} if the store has no mailbox. */
+	public @Nullable MailboxPoller poller() {
+		return this.poller;
+	}
+
+	/**
+	 * Starts to accept a kind of commands through the mailbox. The caller subscribes to
+	 * the corresponding messages itself.
+	 * @param receiver receives the text of each command once
+	 */
+	public void accept(CommandKind kind, Consumer<String> receiver) {
+		if (this.poller != null) {
+			this.poller.accept(kind, receiver);
+		}
+	}
+
+	/**
+	 * Sends a command to an instance that holds a lock or a role. Any thread may call
+	 * this method.
+	 * @param channel the channel to use if the command travels as a message
+	 * @return a stage that completes on the engine thread, and never exceptionally
+	 */
+	public CompletionStage<Delivery> send(CommandKind kind, String to, String channel, String text) {
+		return send(kind, to, channel, text, () -> publish(channel, text));
+	}
+
+	/**
+	 * Sends a command that needs more than one message.
+	 * @param byMessage sends the command if it does not go through the mailbox
+	 * @see #send(CommandKind, String, String, String)
+	 */
+	public CompletionStage<Delivery> send(CommandKind kind, String to, String channel, String text,
+			Supplier<CompletionStage<Delivery>> byMessage) {
+		CompletableFuture<Delivery> result = new CompletableFuture<>();
+		this.nodes.thread().run(() -> {
+			long limit = Math.max(TIMEOUT.toNanos(), this.nodes.answerTimeoutNanos());
+			Timers.Timer timeout = this.nodes.thread().schedule(limit, () -> result.complete(Delivery.UNCONFIRMED));
+			route(kind, to, channel, text, byMessage).whenComplete((delivery, failure) -> {
+				timeout.cancel();
+				result.complete((failure == null) ? delivery : Delivery.UNCONFIRMED);
+			});
+		}, () -> result.complete(Delivery.UNREACHABLE));
+		return result;
+	}
+
+	private CompletionStage<Delivery> route(CommandKind kind, String to, String channel, String text,
+			Supplier<CompletionStage<Delivery>> byMessage) {
+		Mailbox store = this.mailbox;
+		if (store == null) {
+			return byMessage.get();
+		}
+		return store.find(to, channel).thenCompose((addressee) -> {
+			Set<String> kinds = addressee.polledKinds();
+			if (kinds == null) {
+				return addressee.mayListen() ? byMessage.get() : CompletableFuture.completedStage(Delivery.UNREACHABLE);
+			}
+			if (!kinds.contains(kind.word())) {
+				return CompletableFuture.completedStage(Delivery.NOT_ACCEPTED);
+			}
+			return store.saveCommand(to, new Mailbox.Command(this.entropy.id(), LineCodec.join(kind.word(), text)))
+				.thenApply((saved) -> Delivery.SAVED);
+		});
+	}
+
+	/**
+	 * Publishes a message, and reports whether any node has taken it. A node refuses it
+	 * if this instance may not publish.
+	 */
+	public CompletionStage<Delivery> publish(String channel, String text) {
+		CompletableFuture<Delivery> result = new CompletableFuture<>();
+		NodeResultCollector<Answer> poll = new NodeResultCollector<>(this.nodes.size(),
+				(answers) -> delivery(answers) == Delivery.SENT, (answers) -> result.complete(delivery(answers)));
+		QuorumWait wait = this.nodes.quorumWait();
+		for (int i = 0; i < this.nodes.size(); i++) {
+			int node = i;
+			wait.send(node, new Operation.Announce(channel, text), (answer) -> poll.add(node, answer));
+		}
+		return result;
+	}
+
+	private static Delivery delivery(List<@Nullable Answer> answers) {
+		if (answers.stream().anyMatch(Answer.Ok.class::isInstance)) {
+			return Delivery.SENT;
+		}
+		return answers.stream().allMatch(Answer.Failed.class::isInstance) ? Delivery.UNREACHABLE : Delivery.UNCONFIRMED;
+	}
+
+}

@@ -1,0 +1,9 @@
+/**
+ * Carries the commands of operators from one instance to another, as a message or through
+ * the store's {@link io.quorumlock.node.Mailbox}. Begin with {@code CommandRouter}. This
+ * package is internal and may change in any version.
+ */
+@NullMarked
+package io.quorumlock.quorum.command;
+
+import org.jspecify.annotations.NullMarked;
