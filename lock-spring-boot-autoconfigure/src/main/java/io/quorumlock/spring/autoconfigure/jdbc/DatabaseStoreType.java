@@ -95,9 +95,9 @@ final class DatabaseStoreType implements StoreType {
 					+ "connection. The log of the database may have details";
 			case OTHER -> "Look for the cause in the log of the application, and check that the JDBC driver fits "
 					+ "the version of the database";
-			case TABLES ->
-				"Run these statements, or let the application do so with 'lock.jdbc.initialize-schema=always' "
-						+ "and a user that may create tables:%n%n%s".formatted(problem.script());
+			case TABLES -> "Add that script to your migrations, or let the application create the tables with "
+					+ "'lock.jdbc.initialize-schema=always' and a user that may do so. Or let an administrator "
+					+ "run these statements in the application's database:%n%n%s".formatted(problem.script());
 			case GRANTS -> "Let the owner of the tables run these statements. If the database user changes "
 					+ "regularly, grant the rights to a role that all these "
 					+ "users have:%n%n%s".formatted(problem.script());

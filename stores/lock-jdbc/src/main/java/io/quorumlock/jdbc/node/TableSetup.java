@@ -4,7 +4,6 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Collectors;
 
 import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.jdbc.store.Dialect;
@@ -73,7 +72,7 @@ final class TableSetup {
 		}
 		catch (SQLException ex) {
 			if (DatabaseFailure.isForbidden(ex)) {
-				throw UnusableTablesException.forbidden(grants(), ex);
+				throw advice().forbidden(ex);
 			}
 			if (DatabaseFailure.isReadOnly(ex)) {
 				// A standby server cannot read the tables. If a change succeeds all the
@@ -114,26 +113,8 @@ final class TableSetup {
 		return !this.created.isEmpty();
 	}
 
-	private String grants() throws SQLException {
-		String prefix = this.settings.tablePrefix();
-		// The tables of an earlier version are fewer
-		List<String> absent = missingTablesIfKnown();
-		return Schema.grants(this.dialect, prefix, this.connection.getMetaData().getUserName())
-			.lines()
-			.filter((grant) -> this.foreign.stream()
-				.noneMatch((table) -> grant.contains(" " + prefix + table + " to ")))
-			.filter((grant) -> !absent.contains(prefix + "text") || !grant.contains(" " + prefix + "text to "))
-			.collect(Collectors.joining("\n", "", "\n"));
-	}
-
-	private List<String> missingTablesIfKnown() {
-		try {
-			return Schema.missingTables(this.connection, this.dialect, this.settings.tablePrefix());
-		}
-		catch (SQLException ex) {
-			// The user may not even look into the schema
-			return List.of();
-		}
+	private TableAdvice advice() {
+		return new TableAdvice(this.connection, this.dialect, this.settings.tablePrefix(), this.foreign);
 	}
 
 	private StoredState checkTables() throws SQLException {
@@ -159,13 +140,12 @@ final class TableSetup {
 
 	private void createTables(SQLException missing) throws SQLException {
 		String prefix = this.settings.tablePrefix();
-		String script = Schema.scriptWithout(this.foreign, this.dialect, prefix);
 		if (!this.settings.createTables()) {
-			throw UnusableTablesException.missing(script, "this application may not create them", missing);
+			throw advice().missing("this application may not create them", missing);
 		}
 		List<String> absent = Schema.missingTables(this.connection, this.dialect, prefix);
 		try {
-			Schema.run(this.connection, script);
+			Schema.run(this.connection, Schema.scriptWithout(this.foreign, this.dialect, prefix));
 			this.created.addAll(absent);
 		}
 		catch (SQLException ex) {
@@ -178,7 +158,7 @@ final class TableSetup {
 				checkTables();
 			}
 			catch (SQLException again) {
-				throw UnusableTablesException.missing(script, "the database does not create them: "
+				throw advice().missing("the database does not create them: "
 						+ String.valueOf(ex.getMessage()).lines().findFirst().orElse(""), ex);
 			}
 		}

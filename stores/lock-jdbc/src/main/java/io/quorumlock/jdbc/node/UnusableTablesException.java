@@ -16,24 +16,9 @@ final class UnusableTablesException extends SQLException {
 
 	private final transient NodeProblem problem;
 
-	private UnusableTablesException(NodeProblem problem, SQLException cause) {
+	UnusableTablesException(NodeProblem problem, SQLException cause) {
 		super(problem.reason(), cause.getSQLState(), cause);
 		this.problem = problem;
-	}
-
-	static UnusableTablesException missing(String script, String reason, SQLException cause) {
-		return new UnusableTablesException(new NodeProblem(NodeProblem.Kind.TABLES,
-				"the tables for locks are missing, and " + reason
-						+ ". Create them with all scripts for this database in the folder io/quorumlock/jdbc of the "
-						+ "jar of lock-jdbc, in which 'lock_' stands for 'lock.jdbc.table-prefix'",
-				script), cause);
-	}
-
-	static UnusableTablesException forbidden(String grants, SQLException cause) {
-		return new UnusableTablesException(
-				new NodeProblem(NodeProblem.Kind.GRANTS, "the user may not use the tables for locks. Let their owner "
-						+ "grant select, insert, update and delete on them", grants),
-				cause);
 	}
 
 	/** Returns a failure that ends by itself, and so does not stop the startup. */

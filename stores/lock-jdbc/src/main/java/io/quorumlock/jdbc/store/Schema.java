@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -44,6 +45,8 @@ public final class Schema {
 	private static final String LATEST = "schema-0.3";
 
 	private static final Pattern TABLE = Pattern.compile("\\block_");
+
+	private static final Pattern TABLE_NAME = Pattern.compile("\\block_(\\w+)");
 
 	private static final int MAX_TRIES = 10;
 
@@ -84,13 +87,46 @@ public final class Schema {
 		return read("fence", dialect, prefix);
 	}
 
-	/** The statements that let a user work with the tables. */
-	public static String grants(Dialect dialect, String prefix, String user) {
-		String grantee = dialect.isMySqlOrMariaDb() ? "`" + user.replaceFirst("@[^@]*$", "").replace("`", "``") + "`"
-				: '"' + user.replace("\"", "\"\"") + '"';
-		return tables(dialect).stream()
+	/** Returns the path in the jar of the script that creates all missing tables. */
+	public static String completeFile(Dialect dialect) {
+		return "io/quorumlock/jdbc/tables-" + dialect.suffix() + ".sql";
+	}
+
+	/**
+	 * Returns the statements of the {@linkplain #completeFile complete script} for some
+	 * tables, without its comments. They leave a table alone that exists already.
+	 * @param tables the names of the tables, without their prefix
+	 */
+	public static String statements(Dialect dialect, String prefix, List<String> tables) {
+		StringBuilder statements = new StringBuilder();
+		for (String each : read("tables", dialect, "lock_").replaceAll("(?m)^--.*", "").split(";", -1)) {
+			Matcher table = TABLE_NAME.matcher(each);
+			if (table.find() && tables.contains(table.group(1))) {
+				statements.append(withPrefix(prefix, each.strip())).append(";\n\n");
+			}
+		}
+		return statements.toString();
+	}
+
+	/**
+	 * Returns the statements that let a user work with some tables.
+	 * @param tables the names of the tables, without their prefix
+	 * @param user the name of the user. On MySQL and MariaDB, it is the account in the
+	 * form {@code user@host}
+	 */
+	public static String grants(Dialect dialect, String prefix, List<String> tables, String user) {
+		// The name of a user may contain an at sign, but a host cannot
+		int at = dialect.isMySqlOrMariaDb() ? user.lastIndexOf('@') : -1;
+		String grantee = (at < 0) ? quote(dialect, user)
+				: quote(dialect, user.substring(0, at)) + "@" + quote(dialect, user.substring(at + 1));
+		return tables.stream()
 			.map((table) -> "grant select, insert, update, delete on " + prefix + table + " to " + grantee + ";\n")
 			.collect(Collectors.joining());
+	}
+
+	private static String quote(Dialect dialect, String name) {
+		String mark = dialect.isMySqlOrMariaDb() ? "`" : "\"";
+		return mark + name.replace(mark, mark + mark) + mark;
 	}
 
 	private static String read(String name, Dialect dialect, String prefix) {

@@ -175,7 +175,7 @@ class ConnectTests {
 		String former = database.name() + "_former";
 		database.execute("create schema rotated; " + Schema.script(Dialect.POSTGRESQL, "rotated.lock_") + "create user "
 				+ former + "; grant usage on schema rotated to " + former + "; "
-				+ Schema.grants(Dialect.POSTGRESQL, "rotated.lock_", former));
+				+ Schema.grants(Dialect.POSTGRESQL, "rotated.lock_", Schema.TABLES, former));
 		PGSimpleDataSource rotating = new PGSimpleDataSource();
 		rotating.setUrl(database.url().replace("user=postgres", "user=" + former));
 		try (DatabaseClient client = new DatabaseClient(rotating, Managers.PATIENT.withTables("rotated.lock_", true))
