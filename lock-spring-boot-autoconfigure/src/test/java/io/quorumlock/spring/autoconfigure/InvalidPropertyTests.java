@@ -60,7 +60,7 @@ class InvalidPropertyTests {
 						"under 'spring.ssl.bundle'", nodes("redis://a?ssl-bundle=b")),
 				refusal("'lock.ssl.bundle' has the value 'b', but there is no SSL bundle 'b'",
 						"under 'spring.ssl.bundle'", nodes(A, "lock.ssl.bundle=b")),
-				refusal("'lock.ssl.bundle' has the value '(set)', but it applies to 'lock.nodes'", "Set 'lock.nodes'",
+				refusal("'lock.ssl.bundle' has the value 'b', but it applies to 'lock.nodes'", "Set 'lock.nodes'",
 						"lock.ssl.bundle=b"),
 				refusal("'lock.password' has the value '(set)', but it applies to 'lock.nodes'", "Set 'lock.nodes'",
 						"lock.password=p1anted-secret"),

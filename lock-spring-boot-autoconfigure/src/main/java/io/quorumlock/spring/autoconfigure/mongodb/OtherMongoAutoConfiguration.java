@@ -5,6 +5,7 @@ import java.util.List;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
+import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
@@ -35,7 +36,11 @@ public final class OtherMongoAutoConfiguration {
 			MongoLockProperties mongo, ObjectProvider<LockSettings> settings, ObjectProvider<TimeSource> time) {
 		return () -> {
 			List<String> nodes = properties.nodes();
-			boolean votes = (nodes != null) ? nodes.contains(MongoStoreType.NAME)
+			boolean votes = (nodes != null)
+					? StoreTypes.load(beans.getBeanClassLoader())
+						.entries(nodes)
+						.stream()
+						.anyMatch((entry) -> entry.text().equals(MongoStoreType.NAME))
 					: beans.containsLocalBean(new MongoStoreType().beanName());
 			return votes ? List.of()
 					: UnusedMongoProbe.find(beans, mongo, settings.getObject(), SystemTimeSource.unlessDefined(time));

@@ -37,7 +37,8 @@ record NodeDefaults(RedisLockProperties properties, @Nullable SslBundles bundles
 
 	private static void requireNone(String property, @Nullable String value) {
 		if (value != null) {
-			throw new InvalidLockPropertyException(property, "(set)", "it applies to 'lock.nodes', which is not set",
+			throw new InvalidLockPropertyException(property, property.equals(BUNDLE) ? value : "(set)",
+					"it applies to 'lock.nodes', which is not set",
 					"Set 'lock.nodes', or use the corresponding property under 'spring.data.redis' instead");
 		}
 	}

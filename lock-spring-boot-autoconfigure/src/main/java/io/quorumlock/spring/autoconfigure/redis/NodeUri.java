@@ -68,6 +68,16 @@ final class NodeUri {
 		return new NodeUri(property, text, defaults).parse();
 	}
 
+	/**
+	 * Refuses and shows a word that cannot be a piece of a password. An empty entry and
+	 * the usual name of a host are left to {@link #parse}, which has better advice.
+	 */
+	static void refuseWord(String property, String word) {
+		if (!word.isEmpty() && !SURELY_A_HOST.matcher(word).matches()) {
+			throw new InvalidLockPropertyException(property, word, "it names no known store", adviceOnEntries());
+		}
+	}
+
 	/** Masks everything in a value that could be a credential. */
 	static String mask(String text) {
 		Matcher scheme = SCHEME.matcher(text.strip());
@@ -94,8 +104,7 @@ final class NodeUri {
 			throw refused("the list has an empty entry", "Remove the comma, or give its placeholder a value");
 		}
 		if (RELATIONAL.matcher(this.text).matches()) {
-			throw refused("it names no known store",
-					knownEntries() + ". For a Redis server, write 'redis://' before its host");
+			throw refused("it names no known store", adviceOnEntries());
 		}
 		if (this.text.matches("[\\w.-]+(:\\d+)?")) {
 			throw refused("the scheme must be 'redis' or 'rediss'", mask(this.text).equals(MASK)
@@ -122,8 +131,9 @@ final class NodeUri {
 		return new Node(uri.getHost(), port, database(uri.getPath()), credentials[0], credentials[1], sslBundle(uri));
 	}
 
-	private static String knownEntries() {
-		return StoreTypes.load(ClassUtils.getDefaultClassLoader()).adviceOnEntries();
+	private static String adviceOnEntries() {
+		return StoreTypes.load(ClassUtils.getDefaultClassLoader()).adviceOnEntries()
+				+ ". For a Redis server, write 'redis://' before its host";
 	}
 
 	// A bundle enables TLS whatever the scheme, as elsewhere in Spring Boot

@@ -28,6 +28,9 @@ final class PropertiesLockConnectionDetails implements LockConnectionDetails {
 		Map<String, String> seen = new HashMap<>();
 		for (StoreTypes.Entry entry : StoreTypes.load(ClassUtils.getDefaultClassLoader())
 			.entries(uris, RedisStoreType.class)) {
+			if (StoreTypes.hasOnlyWords(uris)) {
+				NodeUri.refuseWord(entry.property(), entry.text());
+			}
 			Node node = NodeUri.parse(entry.property(), entry.text(), defaults);
 			String other = seen.putIfAbsent(node.name().toLowerCase(Locale.ROOT), entry.property());
 			if (other != null) {

@@ -64,7 +64,7 @@ public final class RedisLockAutoConfiguration {
 	StoreConnector lockRedisNodes(LockConnectionDetails details, RedisLockProperties redis, LockSettings settings,
 			CallbackThreads callbacks, ObjectProvider<LockCredentialsProvider> credentials) {
 		if (details == NO_SERVERS) {
-			return NoStore.notFound(false, NoStorePolicy.advice());
+			return NoStore.notFound(null, NoStorePolicy.advice());
 		}
 		LockCredentialsProvider provider = credentials.getIfAvailable();
 		return new RedisStoreConnector(details, redis, settings,

@@ -91,7 +91,9 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		StoreTypes known = StoreTypes.load(beans.getBeanClassLoader());
 		StoreChoice choice = StoreChoice.inEffect(beans, environment);
 		if (choice.stores().isEmpty()) {
-			NoStore none = NoStore.notFound(properties.nodes() != null, NoStorePolicy.advice(beans, environment));
+			List<String> listed = properties.nodes();
+			NoStore none = NoStore.notFound((listed != null) ? known.shown(listed) : null,
+					NoStorePolicy.advice(beans, environment));
 			return withoutStore(none, properties, settings, ticker);
 		}
 		for (StoreType type : known.listed(properties.nodes())) {

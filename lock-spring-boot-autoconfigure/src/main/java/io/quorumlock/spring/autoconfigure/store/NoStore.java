@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.store;
 import java.util.List;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the place of the store in an application that has none, or that cannot use the
@@ -25,10 +26,11 @@ public class NoStore implements StoreConnector {
 
 	/**
 	 * Returns the placeholder for an application in which no store was found.
-	 * @param isListed whether {@code lock.nodes} is set
+	 * @param nodes the value of {@code lock.nodes} without secrets, or {@code null} if it
+	 * is not set
 	 */
-	public static NoStore notFound(boolean isListed, String advice) {
-		return new NoStore(NoStorePolicy.failure(isListed, advice));
+	public static NoStore notFound(@Nullable String nodes, String advice) {
+		return new NoStore(NoStorePolicy.failure(nodes, advice));
 	}
 
 	InvalidLockPropertyException failure() {

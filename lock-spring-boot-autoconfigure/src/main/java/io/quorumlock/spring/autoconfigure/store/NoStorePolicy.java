@@ -47,11 +47,12 @@ public final class NoStorePolicy {
 
 	/**
 	 * Returns the failure for an application that has {@linkplain NoStore no store}.
-	 * @param isListed whether {@code lock.nodes} is set
+	 * @param nodes the value of {@code lock.nodes} without secrets, or {@code null} if it
+	 * is not set
 	 */
-	static InvalidLockPropertyException failure(boolean isListed, String advice) {
-		return isListed
-				? new InvalidLockPropertyException("lock.nodes", "(set)", "the application has no store for locks",
+	static InvalidLockPropertyException failure(@Nullable String nodes, String advice) {
+		return (nodes != null)
+				? new InvalidLockPropertyException("lock.nodes", nodes, "the application has no store for locks",
 						advice)
 				: InvalidLockPropertyException.notSet("lock.nodes",
 						"the application has no store for locks, or several of the same kind", advice);
@@ -60,9 +61,12 @@ public final class NoStorePolicy {
 	/** Returns the failure for a type that {@code lock.nodes} names without its bean. */
 	static InvalidLockPropertyException failure(StoreType type, StoreTypes types, @Nullable List<String> nodes) {
 		StoreTypes.Entry stray = type.isFallback() ? types.stray(nodes) : null;
-		// The value is hidden, because it may be a URL with a password
-		return (stray != null) ? new InvalidLockPropertyException(stray.property(), "******", "it names no known store",
-				types.adviceOnEntries()) : type.missing();
+		if (stray == null || nodes == null) {
+			return type.missing();
+		}
+		return new InvalidLockPropertyException(stray.property(),
+				StoreTypes.hasOnlyWords(nodes) ? stray.text() : "******", "it names no known store",
+				types.adviceOnEntries());
 	}
 
 	/**

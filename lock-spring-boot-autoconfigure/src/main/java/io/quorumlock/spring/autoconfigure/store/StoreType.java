@@ -42,7 +42,10 @@ public interface StoreType {
 	 */
 	String example();
 
-	/** Returns whether an entry of {@code lock.nodes} names a store of this type. */
+	/**
+	 * Returns whether an entry of {@code lock.nodes} names a store of this type. A type
+	 * has to know its keyword and its schemes only in lower case.
+	 */
 	boolean claims(String entry);
 
 	/**

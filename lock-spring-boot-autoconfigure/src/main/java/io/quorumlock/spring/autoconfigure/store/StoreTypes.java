@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.store;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -19,6 +20,8 @@ import org.springframework.core.io.support.SpringFactoriesLoader;
 public final class StoreTypes {
 
 	private static final Pattern SCHEME = Pattern.compile("[\\w+.-]+://");
+
+	private static final Pattern WORD = Pattern.compile("\\s*([A-Za-z][A-Za-z_-]{0,19}\\d?)?\\s*");
 
 	private final List<StoreType> all;
 
@@ -48,13 +51,14 @@ public final class StoreTypes {
 
 	/**
 	 * Assigns each entry of {@code lock.nodes} to its type. An entry that was split at
-	 * its own commas is joined again.
+	 * its own commas is joined again. A known keyword or scheme may be written in any
+	 * letter case, and is returned in lower case.
 	 */
 	public List<Entry> entries(@Nullable List<String> nodes) {
 		List<String> texts = Objects.requireNonNullElse(nodes, List.of());
 		List<Entry> entries = new ArrayList<>();
 		for (int i = 0; i < texts.size(); i++) {
-			String text = texts.get(i).strip();
+			String text = normalized(texts.get(i).strip());
 			StoreType type = this.all.stream().filter((each) -> each.claims(text)).findFirst().orElse(null);
 			Entry last = entries.isEmpty() ? null : entries.get(entries.size() - 1);
 			if (type == null && last != null && !text.isEmpty() && !SCHEME.matcher(text).lookingAt()
@@ -66,6 +70,31 @@ public final class StoreTypes {
 			}
 		}
 		return entries;
+	}
+
+	/** Leaves alone what follows the scheme, where the case of a password matters. */
+	private String normalized(String text) {
+		int end = text.contains("://") ? text.indexOf("://") : text.length();
+		String lower = text.substring(0, end).toLowerCase(Locale.ROOT) + text.substring(end);
+		return this.all.stream().anyMatch((type) -> type.claims(lower)) ? lower : text;
+	}
+
+	/**
+	 * Returns whether {@code lock.nodes} has only plain words, which a message may show.
+	 * Beside a URI, a word may be a piece of a password that was split at its commas.
+	 */
+	public static boolean hasOnlyWords(List<String> nodes) {
+		return nodes.stream().allMatch((text) -> WORD.matcher(text).matches());
+	}
+
+	/** Returns the value of {@code lock.nodes} without anything that may be a secret. */
+	String shown(List<String> nodes) {
+		return hasOnlyWords(nodes) ? String.join(",", nodes)
+				: entries(nodes).stream().map(StoreTypes::masked).collect(Collectors.joining(","));
+	}
+
+	private static String masked(Entry entry) {
+		return entry.type().claims(entry.text()) ? entry.text().replaceFirst("(?s)//.*", "//******") : "******";
 	}
 
 	/** Returns the entries of {@code lock.nodes} that belong to one type. */

@@ -48,7 +48,7 @@ class NodeUriTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "postgresql", "postgres", "PostgreSQL", "mysql", "mariadb", "h2", "jdbc", "db", "database",
-			"DataSource", "postgres:5432", "postgres://shop:p1anted@db/shop", "jdbc:h2:mem:shop;PASSWORD=p1anted",
+			"Data-Source", "postgres:5432", "postgres://shop:p1anted@db/shop", "jdbc:h2:mem:shop;PASSWORD=p1anted",
 			"jdbc:postgresql://db/shop?password=p1anted", "jdbc:mysql://shop:p1anted@db:3306/shop" })
 	void wordForADatabaseLeadsToTheDatabase(String value) {
 		assertThatExceptionOfType(InvalidLockPropertyException.class).isThrownBy(() -> parse(value))

@@ -24,11 +24,28 @@ class StoreTypesTests {
 			mongodb+srv://a.b.c/shop,mongodb://d/shop  | 2 | mongodb+srv://a.b.c/shop mongodb://d/shop
 			etcd://a,redis://b,etcds://c,etcd://d      | 2 | etcd://a redis://b etcds://c etcd://d
 			redis://a,b                                | 2 | redis://a b
+			DATASOURCE,MongoDB,Datasorce               | 3 | datasource mongodb Datasorce
+			REDIS://Ann:PW@A,RedisS://B                | 2 | redis://Ann:PW@A rediss://B
+			MongoDB://A,B/Shop,MONGODB+SRV://C/Shop    | 2 | mongodb://A,B/Shop mongodb+srv://C/Shop
+			ETCD://A,EtcdS://B,DataSource              | 2 | etcd://A etcds://B datasource
 			""")
 	void entriesAreJoinedAndCounted(String nodes, int votes, String entries) {
 		List<String> split = List.of(nodes.split(","));
 		assertThat(this.types.entries(split)).extracting(StoreTypes.Entry::text).containsExactly(entries.split(" "));
 		assertThat(this.types.votes(split)).isEqualTo(votes);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			DATASOURCE,Mongo              | DATASOURCE,Mongo
+			datasource,redis://:pw@a      | datasource,redis://******
+			redis://:p,word,w@a           | redis://******,******,******
+			word,pw@a                     | ******,******
+			jdbc:mysql://a?password=pw    | ******
+			x7Kq29fLp0                    | ******
+			""")
+	void onlyWhatCannotBeASecretIsShown(String nodes, String shown) {
+		assertThat(this.types.shown(List.of(nodes.split(",")))).isEqualTo(shown);
 	}
 
 	@ParameterizedTest
