@@ -58,6 +58,9 @@ final class SentinelFailoverListener implements SentinelConnection.Listener {
 
 	private final Follower node;
 
+	/** Exists if only one Sentinel is listed. */
+	private final @Nullable LoneSentinelCheck loneCheck;
+
 	/** The Sentinels that have failed since the last pause or answer, by their index. */
 	private final Map<Integer, NodeProblem> problems = new LinkedHashMap<>();
 
@@ -98,6 +101,8 @@ final class SentinelFailoverListener implements SentinelConnection.Listener {
 		this.reconnect = new ReconnectScheduler(thread, ReconnectScheduler.pauses(settings.reconnectInitial(),
 				settings.reconnectMax().multipliedBy(PAUSE_FACTOR)), this::connect);
 		this.node = node;
+		this.loneCheck = (this.sentinels.size() == 1)
+				? new LoneSentinelCheck(this.sentinels.get(0), name(0), this.primary, client, thread) : null;
 	}
 
 	/** Starts to listen, if the address has Sentinels. */
@@ -178,6 +183,9 @@ final class SentinelFailoverListener implements SentinelConnection.Listener {
 		this.problems.clear();
 		this.failedCycles = 0;
 		this.reconnect.succeeded();
+		if (this.loneCheck != null) {
+			this.loneCheck.start();
+		}
 	}
 
 	@Override
@@ -227,6 +235,9 @@ final class SentinelFailoverListener implements SentinelConnection.Listener {
 	void close() {
 		this.closed = true;
 		this.reconnect.stop();
+		if (this.loneCheck != null) {
+			this.loneCheck.close();
+		}
 		if (this.connection != null) {
 			this.connection.close();
 			this.connection = null;

@@ -231,6 +231,44 @@ class SentinelFailoverListenerTests {
 		}
 	}
 
+	@Test
+	void loneSentinelIsWarnedOfOnce() {
+		this.protocol = ProtocolVersion.RESP2;
+		failoverListener(uri(this.sentinel.port()));
+		assertThat(awaitLoneCheck()).startsWith("WARN").contains(this.sentinel.address(), "at least three Sentinels");
+		Await.sparinglyUntil("the check has closed its connection", this::info,
+				(seen) -> !seen.contains("cmd=sentinel"));
+	}
+
+	/** The address may be that of a service in front of all Sentinels. */
+	@Test
+	@SuppressWarnings("try")
+	void oneAddressOfSeveralSentinelsCausesNoWarning() {
+		try (RedisSentinel other = RedisSentinel.watch("shop", this.primary)) {
+			Await.until("the Sentinels know each other",
+					() -> this.sentinel.execute("SENTINEL SENTINELS shop").equals("*1"));
+			failoverListener(uri(this.sentinel.port()));
+			assertThat(awaitLoneCheck()).startsWith("INFO");
+			awaitAnswers(3);
+			assertThat(this.log.lines(LoneSentinelCheck.class.getName())).hasSize(1);
+		}
+	}
+
+	@Test
+	void userWhoMayNotAskForOtherSentinelsIsNotWarned() {
+		this.sentinel
+			.execute("ACL SETUSER shop on >" + PASSWORD + " allchannels +subscribe +sentinel|get-master-addr-by-name");
+		failoverListener(uriWithUser());
+		assertThat(awaitLoneCheck()).startsWith("INFO").doesNotContain(PASSWORD);
+	}
+
+	private String awaitLoneCheck() {
+		String name = LoneSentinelCheck.class.getName();
+		Await.until("the Sentinel was asked for others", () -> !this.log.lines(name).isEmpty());
+		assertThat(this.log.lines(name)).hasSize(1);
+		return this.log.lines(name).get(0);
+	}
+
 	private SentinelFailoverListener failoverListener(RedisURI uri) {
 		SentinelFailoverListener failoverListener = create(uri);
 		onLoop(failoverListener::start);
