@@ -42,7 +42,10 @@ class YamlTests {
 		return BlockTests.blocks()
 			.filter((block) -> block.language().equals("yaml"))
 			// A file of Docker Compose
-			.filter((block) -> !block.text().startsWith("services:"));
+			.filter((block) -> !block.text().startsWith("services:"))
+			// Liquibase is not on this class path. MySqlGuideTests runs these blocks
+			.filter((block) -> !block.text().startsWith("databaseChangeLog:")
+					&& !block.text().contains("  liquibase:"));
 	}
 
 	@ParameterizedTest
