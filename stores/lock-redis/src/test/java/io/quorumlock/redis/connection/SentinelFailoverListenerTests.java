@@ -234,7 +234,9 @@ class SentinelFailoverListenerTests {
 	@Test
 	void loneSentinelIsWarnedOfOnce() {
 		this.protocol = ProtocolVersion.RESP2;
-		failoverListener(uri(this.sentinel.port()));
+		this.sentinel.execute("ACL SETUSER shop on >" + PASSWORD + " allchannels +subscribe +ping "
+				+ "+sentinel|get-master-addr-by-name +sentinel|master");
+		failoverListener(uriWithUser());
 		assertThat(awaitLoneCheck()).startsWith("WARN").contains(this.sentinel.address(), "at least three Sentinels");
 		Await.sparinglyUntil("the check has closed its connection", this::info,
 				(seen) -> !seen.contains("cmd=sentinel"));
