@@ -39,10 +39,10 @@
  * <p>
  * An instance that has given up a role does not campaign for it for
  * {@code lock.leader.cooldown}. If its work hangs, the cooldown begins when the lease
- * expires. On a store that passes no messages, the instance then waits for two more retry
- * intervals, unless another instance has led meanwhile. If you configure a role under
- * {@code lock.leader.roles} for which the instance does not campaign, the library logs a
- * warning at startup.
+ * expires. On a store that passes no messages, the instance then waits for one and a half
+ * retry intervals more, unless another instance has led meanwhile. If you configure a
+ * role under {@code lock.leader.roles} for which the instance does not campaign, the
+ * library logs a warning at startup.
  *
  * <h2>Readiness in a Spring Boot application</h2>
  * <p>

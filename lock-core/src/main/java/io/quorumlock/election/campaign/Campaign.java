@@ -160,7 +160,15 @@ final class Campaign {
 			this.candidates.announce();
 		}
 		else {
-			this.acquirer.coolDown(cooldown, this.candidates::announce);
+			this.acquirer.coolDown(cooldown, this::cooledDown);
+		}
+	}
+
+	private void cooledDown() {
+		this.candidates.announce();
+		if (this.channel.board.isAnybodyPolling()) {
+			// The next leader may have stepped down meanwhile, and waits for the others
+			this.acquirer.queryLeader();
 		}
 	}
 

@@ -76,8 +76,6 @@ final class RoleAcquirer {
 	/** The term that this instance has given up, while it lets others go first, or 0. */
 	private long givenUpTerm;
 
-	private long leavesToOthersUntil;
-
 	/** The timer of the next query or attempt. There is never more than one. */
 	private Timers.@Nullable Timer next;
 
@@ -186,12 +184,18 @@ final class RoleAcquirer {
 
 	/**
 	 * Makes no attempt until the other candidates have had time to find the role free, or
-	 * one of them has led. That takes them up to one retry interval if they get no
-	 * messages, and a second one allows for a slow attempt.
+	 * one of them has led. Without messages, they need up to one retry interval, and half
+	 * an interval more allows for a slow attempt.
 	 */
 	void leaveToOthers(Duration cooldown) {
-		this.givenUpTerm = this.leaders.lastTerm();
-		this.leavesToOthersUntil = this.context.nanos() + cooldown.plus(retryInterval().multipliedBy(2)).toNanos();
+		long givenUp = this.leaders.lastTerm();
+		this.givenUpTerm = givenUp;
+		this.context.schedule(cooldown.plus(retryInterval().multipliedBy(3).dividedBy(2)).toNanos(), () -> {
+			if (this.givenUpTerm == givenUp && leavesToOthers()) {
+				stopLeavingToOthers();
+				queryLeader();
+			}
+		});
 	}
 
 	void stopLeavingToOthers() {
@@ -199,8 +203,7 @@ final class RoleAcquirer {
 	}
 
 	private boolean leavesToOthers() {
-		return this.givenUpTerm != 0 && this.givenUpTerm == this.leaders.lastTerm()
-				&& this.leavesToOthersUntil - this.context.nanos() > 0;
+		return this.givenUpTerm != 0 && this.givenUpTerm == this.leaders.lastTerm();
 	}
 
 	void endCooldown() {

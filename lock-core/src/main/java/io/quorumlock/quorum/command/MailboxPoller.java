@@ -22,16 +22,19 @@ import org.jspecify.annotations.Nullable;
  * Reads the {@link Mailbox} while a command may be waiting for this instance, and keeps
  * the notice of this instance alive.
  * <p>
- * Both share one timer, so that they cost at most one request every five seconds,
- * whatever the number of roles and locks. An instance reads only while it leads a role,
- * or accepts forced releases and has held a lock for five seconds. Only a changed notice
- * and the question of an operator do not wait for the timer. Only the engine thread uses
- * this class.
+ * It reads every six seconds and renews the notice with every sixth read. Together that
+ * is less than one request in five seconds, whatever the number of roles and locks. An
+ * instance reads only while it leads a role, or accepts forced releases and has held a
+ * lock for five seconds. Only a changed notice and the question of an operator do not
+ * wait for the timer. Only the engine thread uses this class.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class MailboxPoller {
 
-	private static final Duration INTERVAL = Duration.ofSeconds(5);
+	private static final Duration INTERVAL = Duration.ofSeconds(6);
+
+	/** How long a lock has to be held before its instance looks for forced releases. */
+	private static final Duration LONG_HOLD = Duration.ofSeconds(5);
 
 	/** How long an operator's question waits for the notices. */
 	private static final Duration REFRESH_TIMEOUT = Duration.ofSeconds(2);
@@ -59,9 +62,6 @@ public final class MailboxPoller {
 	private boolean readsNotices;
 
 	private boolean isStarted;
-
-	/** Whether the last tick has read the mailbox. */
-	private boolean hasJustRead;
 
 	MailboxPoller(Mailbox mailbox, EngineThread thread, LeaseGroups groups) {
 		this.mailbox = mailbox;
@@ -117,16 +117,11 @@ public final class MailboxPoller {
 		boolean polls = this.mailbox.isPolled();
 		boolean leads = polls && holds(CallerLease::isOfRole);
 		boolean expectsCommands = leads || (polls && this.receivers.containsKey(CommandKind.FORCE.word())
-				&& holds((lease) -> lease.held().compareTo(INTERVAL) >= 0));
-		// Of two ticks in a row, at least one reads, so no command waits longer than that
-		boolean writes = this.writer.isDue() && (this.hasJustRead || !expectsCommands);
-		this.hasJustRead = expectsCommands && !writes;
-		if (writes) {
-			this.writer.save();
-		}
-		else if (expectsCommands) {
+				&& holds((lease) -> lease.held().compareTo(LONG_HOLD) >= 0));
+		if (expectsCommands) {
 			read(leads);
 		}
+		this.writer.saveIfDue();
 	}
 
 	private boolean holds(Predicate<CallerLease> condition) {

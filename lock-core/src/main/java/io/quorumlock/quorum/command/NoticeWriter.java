@@ -8,17 +8,17 @@ import io.quorumlock.time.EngineThread;
 
 /**
  * Saves the notice of this instance in the {@link Mailbox}: at once when it has changed,
- * and otherwise twice in its lifetime. It saves nothing if all instances get messages.
- * Only the engine thread uses this class.
+ * and otherwise before it expires. It saves nothing if all instances get messages. Only
+ * the engine thread uses this class.
  */
 @SuppressWarnings("FutureReturnValueIgnored")
 public final class NoticeWriter {
 
 	/**
-	 * The age from which a notice is saved again. It is a little less than half of the
-	 * lifetime, because the poller asks only every five seconds.
+	 * The age from which a notice is saved again. The rest of its lifetime leaves room
+	 * for a few more attempts.
 	 */
-	private static final Duration RENEWAL = Mailbox.NOTICE_LIFETIME.dividedBy(2).minusSeconds(1);
+	private static final Duration RENEWAL = Duration.ofSeconds(35);
 
 	private final Mailbox mailbox;
 
@@ -80,12 +80,14 @@ public final class NoticeWriter {
 		}
 	}
 
-	boolean isDue() {
+	void saveIfDue() {
 		boolean isOld = this.mayBeStored && this.thread.nanos() - this.savedAt >= RENEWAL.toNanos();
-		return (this.isChanged || isOld) && !this.isSaving && isAnybodyPolling();
+		if ((this.isChanged || isOld) && !this.isSaving && isAnybodyPolling()) {
+			save();
+		}
 	}
 
-	void save() {
+	private void save() {
 		String notice = this.text.get();
 		this.isChanged = false;
 		this.isSaving = !notice.isEmpty() || this.mayBeStored;

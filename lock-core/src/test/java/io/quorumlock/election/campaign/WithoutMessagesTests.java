@@ -34,7 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Commands and preferences on a store that passes no messages, in virtual time and with
- * the default settings.
+ * the default settings of a database.
  */
 class WithoutMessagesTests {
 
@@ -42,7 +42,7 @@ class WithoutMessagesTests {
 
 	private static final Duration STEP = Duration.ofMillis(50);
 
-	private static final RoleSettings USUAL = RoleSettings.defaults();
+	private static final RoleSettings USUAL = Roles.withLease(RoleSettings.defaults(), null, Duration.ofSeconds(5));
 
 	private static final RoleSettings PREFERRED = Roles.withPreference(USUAL, 10, USUAL.minTenure(), null,
 			USUAL.standBack());
@@ -58,16 +58,16 @@ class WithoutMessagesTests {
 		TestCandidate second = campaigning(USUAL, followerPolls);
 		TestCandidate third = campaigning(USUAL, followerPolls);
 		for (int round = 0; round < 40; round++) {
-			this.cluster.pass(Duration.ofMillis(12_000 + 777L * round));
+			this.cluster.pass(Duration.ofMillis(15_000 + 777L * round));
 			TestCandidate to = (round % 2 == 0) ? second : third;
 			assertThat(command(second, LeadershipCommand.Transfer.to(to.id()))).isEqualTo(CommandResult.FORWARDED);
 			within(COMMAND_LIMIT, () -> !first.leads() && (second.leads() || third.leads()));
 			assertThat(to.leads()).as("transfer %d", round).isTrue();
 			assertThat(to.last(LeadershipGranted.class).cause()).isEqualTo(GrantCause.HANDOFF);
-			this.cluster.pass(Duration.ofSeconds(12));
+			this.cluster.pass(Duration.ofSeconds(15));
 			assertThat(command(first, LeadershipCommand.StepDown.now())).isEqualTo(CommandResult.FORWARDED);
 			within(COMMAND_LIMIT, () -> !to.leads());
-			this.cluster.pass(Duration.ofSeconds(12));
+			this.cluster.pass(Duration.ofSeconds(15));
 			assertThat(to.leads()).isFalse();
 			command(first, LeadershipCommand.Transfer.to(first.id()));
 			within(COMMAND_LIMIT, first::leads);
@@ -83,8 +83,8 @@ class WithoutMessagesTests {
 			Duration cooldown = (round % 4 < 2) ? null : Duration.ZERO;
 			assertThat(command(leader, new LeadershipCommand.StepDown(null, cooldown, null)))
 				.isEqualTo(CommandResult.DONE);
-			within(USUAL.retryInterval().plus(STEP), follower::leads);
-			this.cluster.pass(USUAL.retryInterval());
+			within(Duration.ofSeconds(9), follower::leads);
+			this.cluster.pass(Duration.ofMillis(1100 + 70L * round));
 			TestCandidate former = leader;
 			leader = follower;
 			follower = former;
@@ -95,7 +95,7 @@ class WithoutMessagesTests {
 	void roleComesBackIfNobodyElseTakesIt() {
 		TestCandidate alone = campaigning(USUAL, true);
 		command(alone, LeadershipCommand.StepDown.now());
-		within(Duration.ofSeconds(5), alone::leads);
+		within(Duration.ofSeconds(9), alone::leads);
 	}
 
 	@ParameterizedTest(name = "leader polls: {0}, preferred instance polls: {1}")
@@ -107,7 +107,7 @@ class WithoutMessagesTests {
 		assertThat(usual.last(LeadershipRevoked.class).cause()).isEqualTo(RevokeCause.PREEMPTED);
 		this.cluster.pass(USUAL.retryInterval());
 		command(preferred, LeadershipCommand.StepDown.now());
-		within(Duration.ofSeconds(4), usual::leads);
+		within(COMMAND_LIMIT, usual::leads);
 		within(Duration.ofMinutes(1), preferred::leads);
 		this.cluster.pass(Duration.ofMinutes(10));
 		assertThat(grants(preferred)).isEqualTo(2);
@@ -135,8 +135,8 @@ class WithoutMessagesTests {
 		assertThat(grants(one)).isOne();
 		TestCandidate other = campaigning(rotating, true);
 		for (int turn = 0; turn < 20; turn++) {
-			within(COMMAND_LIMIT, other::leads);
-			within(COMMAND_LIMIT, one::leads);
+			within(Duration.ofSeconds(25), other::leads);
+			within(Duration.ofSeconds(25), one::leads);
 		}
 		assertThat(one.last(LeadershipRevoked.class).cause()).isEqualTo(RevokeCause.TENURE);
 	}
@@ -158,7 +158,7 @@ class WithoutMessagesTests {
 		this.store.refuse(leader.id(), true);
 		assertThat(command(operator, LeadershipCommand.StepDown.now())).isEqualTo(CommandResult.FORWARDED);
 		command(leader, LeadershipCommand.StepDown.now());
-		within(Duration.ofSeconds(5), leader::leads);
+		within(Duration.ofSeconds(9), leader::leads);
 		this.store.refuse(leader.id(), false);
 		this.cluster.pass(Duration.ofMinutes(1));
 		assertThat(grants(leader)).isEqualTo(2);
@@ -265,13 +265,12 @@ class WithoutMessagesTests {
 		}
 		for (String id : List.of(leader.id(), others.get(0).process().toString())) {
 			List<Long> times = this.store.requestsOf(id);
-			assertThat(times).hasSizeGreaterThan(100);
-			assertThat(IntStream.range(1, times.size())
-				.mapToLong((i) -> times.get(i) - times.get(i - 1))
-				.min()
-				.orElseThrow()).isGreaterThanOrEqualTo(Duration.ofSeconds(5).toNanos());
+			assertThat(times).hasSizeGreaterThan(90);
+			assertThat(IntStream.range(12, times.size()).mapToLong((i) -> times.get(i) - times.get(i - 12)))
+				.as("at most twelve requests in any minute")
+				.allMatch((nanos) -> nanos >= Duration.ofMinutes(1).toNanos());
 		}
-		assertThat(this.store.requestsOf(follower.id())).as("a follower, in ten minutes").hasSizeBetween(19, 21);
+		assertThat(this.store.requestsOf(follower.id())).as("a follower, in ten minutes").hasSizeBetween(16, 17);
 		assertThat(others.subList(1, 4)).as("short locks, no locks, and no access")
 			.allMatch((each) -> this.store.requestsOf(each.process().toString()).isEmpty());
 	}

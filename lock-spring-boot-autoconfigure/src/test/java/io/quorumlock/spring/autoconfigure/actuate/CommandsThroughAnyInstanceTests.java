@@ -111,7 +111,8 @@ class CommandsThroughAnyInstanceTests {
 		assertThat(post(b, "leadership/transferred", "action", "transfer", "to", "nobody")).startsWith("422");
 		assertThat(post(b, "locks/orders", "key", "42", "token", lease.fencingToken().value() - 1)).startsWith("409");
 
-		assertThat(post(b, "leadership/steps-down", "action", "stepDown", "expectedTerm", term)).startsWith("202")
+		assertThat(post(b, "leadership/steps-down", "action", "stepDown", "expectedTerm", term, "cooldown", "1h"))
+			.startsWith("202")
 			.contains("the leader a");
 		assertThat(post(b, "leadership/transferred", "action", "transfer", "to", "c")).startsWith("202");
 		// A leader that is too slow to agree causes a refusal, which has no effect
@@ -178,9 +179,9 @@ class CommandsThroughAnyInstanceTests {
 		List<String> arguments = new ArrayList<>(this.store);
 		arguments.addAll(List.of("--server.port=0", "--lock.namespace=shop", "--lock.instance-id=" + instance,
 				"--spring.docker.compose.enabled=false", "--management.endpoints.web.exposure.include=*",
-				// No role moves by itself, and a slow successor keeps its reservation
-				"--lock.leader.min-tenure=1h", "--lock.leader.roles.transferred.retry-interval=5s",
-				"--lock.leader.roles.preferred.min-tenure=1s", "--lock.leader.roles.turns.min-tenure=1h",
+				// No role moves by itself
+				"--lock.leader.min-tenure=1h", "--lock.leader.roles.preferred.min-tenure=1s",
+				"--lock.leader.roles.turns.min-tenure=1h",
 				"--lock.leader.roles.turns.max-tenure=" + (instance.equals("a") ? "2s" : "2h")));
 		Stream.of("locks", "lockjobs", "leadership")
 			.forEach((id) -> arguments.add("--management.endpoint." + id + ".access=" + access));

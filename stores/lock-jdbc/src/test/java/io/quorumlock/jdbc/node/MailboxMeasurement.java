@@ -18,6 +18,7 @@ import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.testing.Roles;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
@@ -29,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Prints what the mailbox costs a hundred instances on MySQL that have the default
- * settings and accept all commands, and how long a command takes. It takes about three
+ * settings and accept all commands, and how long a command takes. It takes about five
  * minutes. The statements of the mailbox are counted apart from all others.
  */
 @RealTime
@@ -37,7 +38,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Installed("mysqld")
 class MailboxMeasurement {
 
-	private static final Duration PERIOD = Duration.ofMinutes(2);
+	private static final Duration PERIOD = Duration.ofMinutes(3);
+
+	/** The settings that the starter chooses for a database. */
+	private static final RoleSettings ON_A_DATABASE = Roles.withLease(RoleSettings.defaults(), null,
+			Duration.ofSeconds(5));
 
 	private static final int ROLES = 3;
 
@@ -70,9 +75,8 @@ class MailboxMeasurement {
 		RecordedStatements statements = new RecordedStatements();
 		QuorumLockManager manager = JdbcLocks.connect("shop", statements.of(Databases.dataSource(url)));
 		manager.engine().monitor().acceptForcedReleases();
-		QuorumLeaderElection election = new QuorumLeaderElection(manager, (role) -> RoleSettings.defaults(),
-				(event) -> {
-				});
+		QuorumLeaderElection election = new QuorumLeaderElection(manager, (role) -> ON_A_DATABASE, (event) -> {
+		});
 		for (int role = 0; role < ROLES && (kind == Kind.LEADER || kind == Kind.FOLLOWER); role++) {
 			Leadership leadership = election.campaign("role-" + role);
 			Await.until("the role has a leader", () -> leadership.leader().isPresent());
