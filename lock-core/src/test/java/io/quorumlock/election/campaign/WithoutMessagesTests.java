@@ -134,9 +134,11 @@ class WithoutMessagesTests {
 		this.cluster.pass(Duration.ofMinutes(5));
 		assertThat(grants(one)).isOne();
 		TestCandidate other = campaigning(rotating, true);
+		TestCandidate third = campaigning(rotating, true);
 		for (int turn = 0; turn < 20; turn++) {
-			within(Duration.ofSeconds(25), other::leads);
-			within(Duration.ofSeconds(25), one::leads);
+			within(Duration.ofSeconds(20), other::leads);
+			within(Duration.ofSeconds(20), third::leads);
+			within(Duration.ofSeconds(20), one::leads);
 		}
 		assertThat(one.last(LeadershipRevoked.class).cause()).isEqualTo(RevokeCause.TENURE);
 	}
@@ -155,13 +157,31 @@ class WithoutMessagesTests {
 	void commandAffectsOnlyTheTermThatItNames() {
 		TestCandidate leader = campaigning(USUAL, true);
 		TestCandidate operator = new TestCandidate(this.cluster.client(this.store, true));
+		List<String> runs = acceptRuns(leader);
 		this.store.refuse(leader.id(), true);
 		assertThat(command(operator, LeadershipCommand.StepDown.now())).isEqualTo(CommandResult.FORWARDED);
+		assertThat(await(election(operator).requestRun(TestCandidate.ROLE, "nightly")).delivery()).isEqualTo(Delivery.SAVED);
 		command(leader, LeadershipCommand.StepDown.now());
 		within(Duration.ofSeconds(9), leader::leads);
 		this.store.refuse(leader.id(), false);
 		this.cluster.pass(Duration.ofMinutes(1));
 		assertThat(grants(leader)).isEqualTo(2);
+		assertThat(runs).isEmpty();
+	}
+
+	@Test
+	void transferThatWasImpossibleWhenItArrivedIsNotCarriedOutLater() {
+		TestCandidate leader = campaigning(USUAL, true);
+		TestCandidate follower = campaigning(USUAL, true);
+		this.store.refuse(leader.id(), true);
+		assertThat(command(follower, LeadershipCommand.Transfer.to(follower.id()))).isEqualTo(CommandResult.FORWARDED);
+		command(follower, new LeadershipCommand.Pause(PauseReason.OPERATOR));
+		this.cluster.pass(STEP);
+		this.store.refuse(leader.id(), false);
+		this.cluster.pass(Duration.ofSeconds(7));
+		command(follower, new LeadershipCommand.Resume(PauseReason.OPERATOR));
+		this.cluster.pass(Duration.ofMinutes(1));
+		assertThat(leader.leads()).isTrue();
 	}
 
 	@Test
