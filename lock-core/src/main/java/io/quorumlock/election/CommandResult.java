@@ -10,13 +10,14 @@ package io.quorumlock.election;
  * <li>202 for {@link #FORWARDED}.
  * <li>400 for {@code INVALID}: the action is unknown, {@code to} is missing, or a
  * duration is negative or longer than 365 days.
- * <li>404 for {@code UNKNOWN_ROLE}: this instance does not know the role.
+ * <li>404 for {@code UNKNOWN_ROLE}: this instance does not know the role, and has found
+ * no leader to which it could forward the command.
  * <li>409 for {@link #WRONG_TERM}, {@link #NO_LEADER} and {@link #NOT_CAMPAIGNING}.
  * <li>409 for {@code UNREACHABLE}: the command cannot reach the leader. The message names
  * the instance to which you have to send it.
  * <li>422 for {@link #UNKNOWN_CANDIDATE}.
- * <li>503 for {@code NO_ANSWER}: there is no answer yet. The command may still take
- * effect, so check the role again.
+ * <li>503 for {@code NO_ANSWER}: the store is unavailable or slow. The message says
+ * whether the command may still take effect.
  * </ul>
  */
 public enum CommandResult {

@@ -41,7 +41,11 @@ public interface Mailbox {
 	 */
 	CompletionStage<Addressee> find(String instance, String channel);
 
-	CompletionStage<?> saveCommand(String instance, Command command);
+	/**
+	 * Leaves a command for an instance.
+	 * @param id a random id of at most 32 letters and digits
+	 */
+	CompletionStage<?> saveCommand(String instance, String id, String text);
 
 	/** Replaces the notice of this instance. An empty text removes it. */
 	CompletionStage<?> saveNotice(String text);
@@ -66,9 +70,9 @@ public interface Mailbox {
 	/**
 	 * A command in the mailbox.
 	 *
-	 * @param id a random id of at most 32 letters and digits
+	 * @param age the time since it was saved, by the clock of the store
 	 */
-	record Command(String id, String text) {
+	record Command(String id, String text, Duration age) {
 	}
 
 	/**

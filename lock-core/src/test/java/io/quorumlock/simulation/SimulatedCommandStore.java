@@ -96,8 +96,9 @@ public final class SimulatedCommandStore {
 		}
 
 		@Override
-		public CompletionStage<?> saveCommand(String to, Command command) {
-			return ask(() -> SimulatedCommandStore.this.commands.add(new Stored<>(to, command, now())));
+		public CompletionStage<?> saveCommand(String to, String id, String text) {
+			return ask(() -> SimulatedCommandStore.this.commands
+				.add(new Stored<>(to, new Command(id, text, Duration.ZERO), now())));
 		}
 
 		@Override
@@ -112,7 +113,7 @@ public final class SimulatedCommandStore {
 					SimulatedCommandStore.this.commands.stream()
 						.filter((each) -> each.instance().equals(this.instance)
 								&& age(each).compareTo(COMMAND_LIFETIME) < 0)
-						.map(Stored::content)
+						.map((each) -> new Command(each.content().id(), each.content().text(), age(each)))
 						.toList(),
 					SimulatedCommandStore.this.notices.values()
 						.stream()

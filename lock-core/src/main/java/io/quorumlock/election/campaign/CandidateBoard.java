@@ -82,10 +82,13 @@ final class CandidateBoard {
 		}
 	}
 
-	/** Reads the candidates now, because a follower does not read them otherwise. */
-	CompletionStage<Void> refresh() {
+	/**
+	 * Reads the mailbox now, which a follower does not do otherwise.
+	 * @return a stage whose result is {@code false} if the store has not answered
+	 */
+	CompletionStage<Boolean> refresh() {
 		open();
-		return (this.poller != null) ? this.poller.refresh() : CompletableFuture.completedStage(null);
+		return (this.poller != null) ? this.poller.refresh() : CompletableFuture.completedStage(true);
 	}
 
 	private void read(List<Mailbox.Notice> notices) {

@@ -296,7 +296,8 @@ final class CandidateTracker {
 		RoleSettings settings = this.context.settings();
 		// A candidate that was not announced in this term, or not recently, may be gone
 		Candidate best = bestWithin(Math.min(withDelay(2 * PRESENCE_NANOS), led.toNanos()));
-		if (best == null) {
+		// An entry of the board is renewed seldom, so the leader waits until it is fresh
+		if (best == null || announcedWithin(2 * PRESENCE_NANOS).noneMatch(best::equals)) {
 			return null;
 		}
 		if (led.compareTo(settings.minTenure()) >= 0 && (isBetter(best) || (spreadsRoles(best) && !gate.isBusy()))) {

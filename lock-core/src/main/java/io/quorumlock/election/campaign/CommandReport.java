@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
  * The result of a command for a leader, with the details that an operator needs.
  * Internal: may change in any version.
  *
- * @param leader the id of the leader if that is another instance
- * @param delivery what has become of the command on its way to that instance
+ * @param leader the id of the leader if the command was meant for another instance
+ * @param delivery what has become of the command on its way, if it needed the store
  */
 public record CommandReport(CommandResult result, @Nullable String leader, @Nullable Delivery delivery) {
 

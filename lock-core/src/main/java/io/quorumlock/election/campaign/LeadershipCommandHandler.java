@@ -11,6 +11,7 @@ import io.quorumlock.election.RevokeCause;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.election.term.TermLifecycle;
+import io.quorumlock.quorum.command.Delivery;
 import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
@@ -23,15 +24,20 @@ record LeadershipCommandHandler(Campaign campaign) {
 	/** Handles a command to step down or to transfer the role. */
 	CompletionStage<CommandReport> handle(LeadershipCommand command) {
 		if (command instanceof LeadershipCommand.StepDown stepDown) {
-			return refreshLeader(stepDown.expectedTerm()).thenCompose(
+			return refreshLeader().thenCompose(
 					(done) -> end(stepDown.expectedTerm(), null, stepDown.cooldown(), stepDown.drainTimeout()));
 		}
-		LeadershipCommand.Transfer transfer = (LeadershipCommand.Transfer) command;
 		return this.campaign.channel.board.refresh()
-			.thenCompose((done) -> refreshLeader(transfer.expectedTerm()))
-			.thenCompose((done) -> this.campaign.candidates.include(transfer.to())
-					? end(transfer.expectedTerm(), transfer.to(), null, transfer.drainTimeout())
-					: report(CommandResult.UNKNOWN_CANDIDATE));
+			.thenCompose((hasRead) -> transfer((LeadershipCommand.Transfer) command, hasRead));
+	}
+
+	private CompletionStage<CommandReport> transfer(LeadershipCommand.Transfer transfer, boolean knowsCandidates) {
+		if (this.campaign.candidates.include(transfer.to())) {
+			return refreshLeader()
+				.thenCompose((done) -> end(transfer.expectedTerm(), transfer.to(), null, transfer.drainTimeout()));
+		}
+		return knowsCandidates ? report(CommandResult.UNKNOWN_CANDIDATE) : CompletableFuture
+			.completedStage(new CommandReport(CommandResult.UNKNOWN_CANDIDATE, null, Delivery.UNAVAILABLE));
 	}
 
 	/**
@@ -66,12 +72,9 @@ record LeadershipCommandHandler(Campaign campaign) {
 			});
 	}
 
-	/**
-	 * Asks the store who leads if no message would have told this instance, or if the
-	 * operator names a term whose leader this instance has not found yet.
-	 */
-	private CompletionStage<Void> refreshLeader(@Nullable Long expected) {
-		boolean mayBeOutdated = this.campaign.channel.polls() || (expected != null && leader() == null);
+	/** Asks the store who leads, if that is unknown or no message would have told. */
+	private CompletionStage<Void> refreshLeader() {
+		boolean mayBeOutdated = this.campaign.channel.polls() || leader() == null;
 		return (this.campaign.term == null && mayBeOutdated) ? this.campaign.acquirer.refreshLeader()
 				: CompletableFuture.completedStage(null);
 	}

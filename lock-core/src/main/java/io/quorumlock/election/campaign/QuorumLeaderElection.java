@@ -201,6 +201,19 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	}
 
 	/**
+	 * Asks the store whether a role has a leader, without adding it to the
+	 * {@link #roles()}. Internal: may change in any version.
+	 * @param role the role
+	 * @return a stage that completes on the engine's thread
+	 */
+	public CompletionStage<Boolean> hasLeader(String role) {
+		CompletableFuture<Boolean> result = new CompletableFuture<>();
+		this.engine.queryOwner(LockName.ofRole(LockName.requireLegal("role", role)),
+				(report) -> result.complete(report.holder() != null));
+		return result;
+	}
+
+	/**
 	 * Asks the leader of a role to run a job. Internal: may change in any version.
 	 * @param role the role
 	 * @param job the name of the job

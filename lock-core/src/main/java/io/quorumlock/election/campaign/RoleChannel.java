@@ -11,6 +11,7 @@ import io.quorumlock.quorum.command.CommandKind;
 import io.quorumlock.quorum.command.CommandRouter;
 import io.quorumlock.quorum.command.Delivery;
 import io.quorumlock.quorum.engine.LockEngine;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +57,7 @@ final class RoleChannel {
 
 	/** Starts to accept a kind of commands through the mailbox. */
 	void accept(CommandKind kind) {
-		this.commands.accept(kind, this::arrived);
+		this.commands.accept(kind, (text, age) -> arrived(text));
 	}
 
 	/** Returns whether this instance gets no messages. Any thread may call this. */
@@ -90,6 +91,20 @@ final class RoleChannel {
 	CompletionStage<Delivery> send(String leader, RoleMessage.RunRequested command,
 			Supplier<CompletionStage<Delivery>> byMessage) {
 		return this.commands.send(CommandKind.RUN, leader, this.channel, command.encode(), byMessage);
+	}
+
+	/**
+	 * Answers an instance.
+	 * @param polling the id of that instance if it gets no messages
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	void answer(@Nullable String polling, RoleMessage answer) {
+		if (polling != null) {
+			this.commands.save(CommandKind.END, polling, answer.encode());
+		}
+		else {
+			post(answer);
+		}
 	}
 
 	/** Posts a message, and reports whether the store has taken it. */

@@ -32,7 +32,7 @@ sealed interface RoleMessage {
 			case "end" -> new StepDownRequested(fields.next(), fields.number(), fields.optional().orElse(null),
 					duration(fields), duration(fields));
 			case "polls" -> new Polls(fields.next());
-			case "may-run" -> new RunProposed(run(fields));
+			case "may-run" -> new RunProposed(fields.optional().orElse(null), run(fields));
 			case "will-run" -> new RunAgreed(fields.next(), fields.next());
 			case "run" -> run(fields);
 			default -> null;
@@ -150,14 +150,19 @@ sealed interface RoleMessage {
 			return encode("run");
 		}
 
-		private String encode(String word) {
-			return LineCodec.join(word, this.role, this.term, this.id, this.job);
+		private String encode(String beginning) {
+			return LineCodec.join(beginning, this.role, this.term, this.id, this.job);
 		}
 
 	}
 
-	/** Asks whether the leader would carry out a command to run a job. */
-	record RunProposed(RunRequested request) implements RoleMessage {
+	/**
+	 * Asks whether the leader would carry out a command to run a job.
+	 *
+	 * @param polling the id of the sender if it gets no messages, and so looks for the
+	 * answer in the mailbox
+	 */
+	record RunProposed(@Nullable String polling, RunRequested request) implements RoleMessage {
 
 		@Override
 		public String role() {
@@ -166,7 +171,7 @@ sealed interface RoleMessage {
 
 		@Override
 		public String encode() {
-			return this.request.encode("may-run");
+			return this.request.encode(LineCodec.join("may-run", this.polling));
 		}
 
 	}

@@ -76,7 +76,10 @@ final class RunCommands {
 			answered(request.id(), false);
 		}
 		else if (this.proposals.containsKey(request.id())) {
-			this.channel.post(new RoleMessage.RunProposed(request));
+			String polling = this.channel.polls() ? this.engine.settings().instanceId() : null;
+			this.channel.post(new RoleMessage.RunProposed(polling, request));
+			// Looks for the answer to the previous proposal
+			this.channel.board.refresh();
 			this.engine.timers().schedule(PROPOSAL_INTERVAL.toNanos(), () -> propose(request, remaining - 1));
 		}
 	}
@@ -102,7 +105,7 @@ final class RunCommands {
 		}
 		if (message instanceof RoleMessage.RunProposed proposed && proposed.request().term() == term.gate().number()
 				&& accepted.has(message.role(), proposed.request().job())) {
-			this.channel.post(new RoleMessage.RunAgreed(message.role(), proposed.request().id()));
+			this.channel.answer(proposed.polling(), new RoleMessage.RunAgreed(message.role(), proposed.request().id()));
 		}
 		else if (message instanceof RoleMessage.RunRequested request && request.term() == term.gate().number()
 				&& isNew(request.id())) {

@@ -2,10 +2,11 @@ package io.quorumlock.quorum.command;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 import io.quorumlock.node.Answer;
@@ -72,9 +73,9 @@ public final class CommandRouter {
 	/**
 	 * Starts to accept a kind of commands through the mailbox. The caller subscribes to
 	 * the corresponding messages itself.
-	 * @param receiver receives the text of each command once
+	 * @param receiver receives each command once, with the time since it was sent
 	 */
-	public void accept(CommandKind kind, Consumer<String> receiver) {
+	public void accept(CommandKind kind, BiConsumer<String, Duration> receiver) {
 		if (this.poller != null) {
 			this.poller.accept(kind, receiver);
 		}
@@ -115,17 +116,28 @@ public final class CommandRouter {
 		if (store == null) {
 			return byMessage.get();
 		}
-		return store.find(to, channel).thenCompose((addressee) -> {
-			Set<String> kinds = addressee.polledKinds();
-			if (kinds == null) {
-				return addressee.mayListen() ? byMessage.get() : CompletableFuture.completedStage(Delivery.UNREACHABLE);
-			}
-			if (!kinds.contains(kind.word())) {
-				return CompletableFuture.completedStage(Delivery.NOT_ACCEPTED);
-			}
-			return store.saveCommand(to, new Mailbox.Command(this.entropy.id(), LineCodec.join(kind.word(), text)))
-				.thenApply((saved) -> Delivery.SAVED);
-		});
+		return store.find(to, channel)
+			.thenApply(Optional::of)
+			.exceptionally((failure) -> Optional.empty())
+			.thenCompose((found) -> {
+				if (found.isEmpty()) {
+					return CompletableFuture.completedStage(Delivery.UNAVAILABLE);
+				}
+				Set<String> kinds = found.get().polledKinds();
+				if (kinds == null) {
+					return found.get().mayListen() ? byMessage.get()
+							: CompletableFuture.completedStage(Delivery.UNREACHABLE);
+				}
+				return kinds.contains(kind.word()) ? save(kind, to, text)
+						: CompletableFuture.completedStage(Delivery.NOT_ACCEPTED);
+			});
+	}
+
+	/** Leaves a command in the mailbox, for an instance that is known to look for it. */
+	public CompletionStage<Delivery> save(CommandKind kind, String to, String text) {
+		return (this.mailbox == null) ? CompletableFuture.completedStage(Delivery.UNREACHABLE)
+				: this.mailbox.saveCommand(to, this.entropy.id(), LineCodec.join(kind.word(), text))
+					.thenApply((saved) -> Delivery.SAVED);
 	}
 
 	/**

@@ -12,6 +12,9 @@ public enum Delivery {
 	/** The store has not answered, so the command may or may not arrive. */
 	UNCONFIRMED,
 
+	/** The command was not sent, because the store is unavailable. */
+	UNAVAILABLE,
+
 	/** The command was not sent, because the addressee does not accept its kind. */
 	NOT_ACCEPTED,
 
@@ -20,7 +23,7 @@ public enum Delivery {
 
 	/** Returns whether the command is certain to have no effect. */
 	public boolean isRefusal() {
-		return this == NOT_ACCEPTED || this == UNREACHABLE;
+		return this == UNAVAILABLE || this == NOT_ACCEPTED || this == UNREACHABLE;
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -48,7 +49,7 @@ public final class MailboxPoller {
 	private final NoticeWriter writer;
 
 	/** The receivers of the commands, by the words of their kinds. */
-	private final Map<String, Consumer<String>> receivers = new HashMap<>();
+	private final Map<String, BiConsumer<String, Duration>> receivers = new HashMap<>();
 
 	private Consumer<List<Mailbox.Notice>> noticeReceiver = (notices) -> {
 	};
@@ -57,7 +58,7 @@ public final class MailboxPoller {
 	private Set<String> known = Set.of();
 
 	/** The read that is under way, if any. */
-	private @Nullable CompletableFuture<Void> reading;
+	private @Nullable CompletableFuture<Boolean> reading;
 
 	private boolean readsNotices;
 
@@ -74,7 +75,7 @@ public final class MailboxPoller {
 		return this.writer;
 	}
 
-	void accept(CommandKind kind, Consumer<String> receiver) {
+	void accept(CommandKind kind, BiConsumer<String, Duration> receiver) {
 		this.receivers.put(kind.word(), receiver);
 		this.mailbox.advertise(Set.copyOf(this.receivers.keySet()));
 		if (this.mailbox.isPolled()) {
@@ -93,22 +94,20 @@ public final class MailboxPoller {
 	}
 
 	/**
-	 * Reads the notices now, provided that this instance polls.
-	 * @return a stage that completes when they have been passed on, or when the store has
-	 * failed to answer in time
+	 * Reads the mailbox now, provided that this instance polls.
+	 * @return a stage that completes when the mail has been passed on. Its result is
+	 * {@code false} if the store has not answered in time
 	 */
-	public CompletionStage<Void> refresh() {
-		CompletableFuture<Void> done = new CompletableFuture<>();
-		if (this.mailbox.isPolled()) {
-			Timers.Timer timeout = this.thread.schedule(REFRESH_TIMEOUT.toNanos(), () -> done.complete(null));
-			read(true).thenRun(() -> {
-				timeout.cancel();
-				done.complete(null);
-			});
+	public CompletionStage<Boolean> refresh() {
+		if (!this.mailbox.isPolled()) {
+			return CompletableFuture.completedStage(true);
 		}
-		else {
-			done.complete(null);
-		}
+		CompletableFuture<Boolean> done = new CompletableFuture<>();
+		Timers.Timer timeout = this.thread.schedule(REFRESH_TIMEOUT.toNanos(), () -> done.complete(false));
+		read(true).thenAccept((hasRead) -> {
+			timeout.cancel();
+			done.complete(hasRead);
+		});
 		return done;
 	}
 
@@ -130,19 +129,19 @@ public final class MailboxPoller {
 	}
 
 	/** Starts a read unless one is under way, so that none pile up for a slow store. */
-	private CompletionStage<Void> read(boolean withNotices) {
+	private CompletionStage<Boolean> read(boolean withNotices) {
 		if (this.reading != null) {
 			return (this.readsNotices || !withNotices) ? this.reading : this.reading.thenCompose((ended) -> read(true));
 		}
 		this.readsNotices = withNotices;
-		CompletableFuture<Void> done = new CompletableFuture<>();
+		CompletableFuture<Boolean> done = new CompletableFuture<>();
 		this.reading = done;
 		this.mailbox.read(withNotices).whenComplete((mail, failure) -> this.thread.timers().later(() -> {
 			this.reading = null;
 			if (failure == null) {
 				passOn(mail, withNotices);
 			}
-			done.complete(null);
+			done.complete(failure == null);
 		}));
 		return done;
 	}
@@ -156,9 +155,9 @@ public final class MailboxPoller {
 		this.known = mail.commands().stream().map(Mailbox.Command::id).collect(Collectors.toSet());
 		for (Mailbox.Command command : mail.commands()) {
 			String[] kindAndText = command.text().split(" ", 2);
-			Consumer<String> receiver = this.receivers.get(kindAndText[0]);
+			BiConsumer<String, Duration> receiver = this.receivers.get(kindAndText[0]);
 			if (receiver != null && kindAndText.length == 2 && !before.contains(command.id())) {
-				receiver.accept(kindAndText[1]);
+				receiver.accept(kindAndText[1], command.age());
 			}
 		}
 	}

@@ -1,11 +1,13 @@
 package io.quorumlock.quorum.engine;
 
+import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.FencingToken;
+import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.LossCause;
 import io.quorumlock.event.ForcedReleaseRequested;
@@ -88,18 +90,19 @@ final class ForcedReleaseHandler {
 	void accept() {
 		if (!this.accepts) {
 			this.accepts = true;
-			this.engine.listen(channel(), this::heard);
+			this.engine.listen(channel(), (text) -> heard(text, Duration.ZERO));
 			this.monitor.commands().accept(CommandKind.FORCE, this::heard);
 		}
 	}
 
-	private void heard(String text) {
+	private void heard(String text, Duration age) {
 		ForcedReleaseRequest request = ForcedReleaseRequest.read(text);
 		if (request == null || !request.to().equals(self())) {
 			return;
 		}
 		this.groups.leases()
-			.filter((lease) -> isMeant(lease, request.name()) && isHeld(lease, request.token()))
+			.filter((lease) -> isMeant(lease, request.name()) && isHeld(lease, request.token())
+					&& hasCallerFromBefore(lease, request.token(), age))
 			.findAny()
 			.ifPresent((lease) -> {
 				this.events.onEvent(new ForcedReleaseRequested(ReadWriteLockNames.whole(lease.lock()), request.token(),
@@ -129,6 +132,17 @@ final class ForcedReleaseHandler {
 			.stream()
 			.anyMatch(
 					(caller) -> caller.isHeld() && (caller.token() == token.value() || lease.token() == token.value()));
+	}
+
+	/**
+	 * Returns whether a request that has waited in the mailbox still meets a caller that
+	 * it can mean. Its token may also stand for callers that have joined the lease since.
+	 */
+	private static boolean hasCallerFromBefore(QuorumLease lease, FencingToken token, Duration age) {
+		return lease.callers()
+			.stream()
+			.anyMatch((caller) -> caller.held().compareTo(age) >= 0
+					|| (caller.token() == token.value() && caller.access() != LockAccess.SHARED));
 	}
 
 	private String self() {

@@ -37,7 +37,8 @@ class RoleMessageTests {
 		RoleMessage.RunRequested run = new RoleMessage.RunRequested("reports", 5, "a1", "nightly report");
 		return Stream.of(arguments("polls reports", new RoleMessage.Polls("reports")),
 				arguments("run reports 5 a1 nightly report", run),
-				arguments("may-run reports 5 a1 nightly report", new RoleMessage.RunProposed(run)),
+				arguments("may-run - reports 5 a1 nightly report", new RoleMessage.RunProposed(null, run)),
+				arguments("may-run shop-2 reports 5 a1 nightly report", new RoleMessage.RunProposed("shop-2", run)),
 				arguments("will-run reports a1", new RoleMessage.RunAgreed("reports", "a1")));
 	}
 

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockAccess;
 import io.quorumlock.election.Candidate;
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.GrantCause;
@@ -28,6 +29,7 @@ import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -160,7 +162,8 @@ class WithoutMessagesTests {
 		List<String> runs = acceptRuns(leader);
 		this.store.refuse(leader.id(), true);
 		assertThat(command(operator, LeadershipCommand.StepDown.now())).isEqualTo(CommandResult.FORWARDED);
-		assertThat(await(election(operator).requestRun(TestCandidate.ROLE, "nightly")).delivery()).isEqualTo(Delivery.SAVED);
+		assertThat(await(election(operator).requestRun(TestCandidate.ROLE, "nightly")).delivery())
+			.isEqualTo(Delivery.SAVED);
 		command(leader, LeadershipCommand.StepDown.now());
 		within(Duration.ofSeconds(9), leader::leads);
 		this.store.refuse(leader.id(), false);
@@ -199,12 +202,67 @@ class WithoutMessagesTests {
 	}
 
 	@Test
-	void commandThatTheStoreHasNotTakenIsNotConfirmed() {
-		campaigning(USUAL, true);
+	void commandBlamesTheStoreIfThatDoesNotAnswer() {
+		TestCandidate leader = campaigning(USUAL, true);
 		TestCandidate follower = campaigning(USUAL, true);
 		this.store.refuse(follower.id(), true);
-		assertThat(await(election(follower).command(TestCandidate.ROLE, LeadershipCommand.StepDown.now())).delivery())
-			.isEqualTo(Delivery.UNCONFIRMED);
+		for (LeadershipCommand command : List.of(LeadershipCommand.StepDown.now(),
+				LeadershipCommand.Transfer.to(leader.id()))) {
+			assertThat(await(election(follower).command(TestCandidate.ROLE, command)).delivery())
+				.isEqualTo(Delivery.UNAVAILABLE);
+		}
+	}
+
+	@Test
+	void instanceThatPollsHasALeaderRunAJobThatGetsMessages() {
+		List<String> runs = acceptRuns(campaigning(USUAL, false));
+		TestCandidate operator = new TestCandidate(this.cluster.client(this.store, true));
+		assertThat(await(election(operator).requestRun(TestCandidate.ROLE, "nightly")).delivery())
+			.isEqualTo(Delivery.SENT);
+		this.cluster.pass(Duration.ofMinutes(1));
+		assertThat(runs).containsExactly("nightly");
+	}
+
+	/** A hand-over to a dead instance leaves the role without a leader for a while. */
+	@Test
+	void candidateThatHasBeenDeadForTwentySecondsIsNotGivenTheRole() {
+		TestCandidate usual = campaigning(USUAL, true);
+		this.cluster.pass(Duration.ofSeconds(5));
+		campaigning(PREFERRED, true).client.process().kill();
+		this.cluster.pass(Duration.ofMinutes(5));
+		assertThat(usual.events).noneMatch(LeadershipRevoked.class::isInstance);
+	}
+
+	@Test
+	void bestOfSeveralCandidatesGetsTheRoleWithinAMinuteOfItsStart() {
+		for (int delay = 0; delay < 45; delay++) {
+			TestCandidate usual = campaigning(USUAL, true);
+			this.cluster.pass(Duration.ofSeconds(delay));
+			TestCandidate best = campaigning(PREFERRED, true);
+			TestCandidate better = campaigning(
+					Roles.withPreference(USUAL, 5, USUAL.minTenure(), null, USUAL.standBack()), true);
+			within(Duration.ofSeconds(57), best::leads);
+			Stream.of(usual, better, best).forEach((each) -> each.election.stop());
+			this.cluster.pass(Duration.ofSeconds(1));
+		}
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "PLAIN", "SHARED" })
+	void forcedReleaseSparesACallerThatHasJoinedTheLeaseAfterTheCommand(LockAccess access) {
+		Client operator = this.cluster.client(this.store, true);
+		Client holder = this.cluster.client(this.store, true);
+		holder.manager().engine().monitor().acceptForcedReleases();
+		LeaseRequest request = LeaseRequest.of("orders").withAccess(access);
+		Lease named = await(holder.manager().acquireAsync(request));
+		assertThat(force(operator, named)).isEqualTo(Delivery.SAVED);
+		this.cluster.pass(Duration.ofMillis(10));
+		CompletionStage<Lease> next = holder.manager().acquireAsync(request);
+		this.cluster.pass(Duration.ofMillis(10));
+		named.release();
+		Lease later = await(next);
+		this.cluster.pass(Duration.ofMinutes(1));
+		assertThat(later.isHeld()).isTrue();
 	}
 
 	/** With three nodes and no mailbox, each message arrives three times. */

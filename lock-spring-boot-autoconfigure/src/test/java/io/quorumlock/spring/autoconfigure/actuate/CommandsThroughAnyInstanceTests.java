@@ -151,6 +151,18 @@ class CommandsThroughAnyInstanceTests {
 		assertThat(this.runs).isEmpty();
 	}
 
+	@Tag("gate")
+	@Test
+	void instanceThatDoesNotCampaignForwardsCommands() throws Exception {
+		use("H2");
+		ConfigurableApplicationContext a = start("a", "unrestricted");
+		Await.until("a leads", role(a, "steps-down")::isLeader);
+		ConfigurableApplicationContext b = start("b", "unrestricted", "--lock.leader.enabled=false");
+		assertThat(post(b, "leadership/steps-down", "action", "pause")).startsWith("404");
+		assertThat(post(b, "leadership/no-such-role", "action", "stepDown")).startsWith("404");
+		assertThat(post(b, "leadership/steps-down", "action", "stepDown")).startsWith("202");
+	}
+
 	private void use(String product) {
 		if (product.equals("Redis")) {
 			this.store = List.of("--lock.nodes=" + keep(RedisQuorum.shared(3)).nodes());

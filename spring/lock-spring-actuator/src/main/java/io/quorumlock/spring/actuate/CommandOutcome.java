@@ -23,6 +23,8 @@ public record CommandOutcome(String result, String message) {
 
 	static final String UNREACHABLE = "UNREACHABLE";
 
+	static final String STORE_UNAVAILABLE = "Not done: the store is unavailable. Send the command again when it is back";
+
 	/**
 	 * Describes the result of a command for a leader.
 	 * @param endpoint the id of the endpoint that has received the command
@@ -34,8 +36,11 @@ public record CommandOutcome(String result, String message) {
 		}
 		String leader = "the leader " + report.leader();
 		return switch (delivery) {
-			case SAVED -> new CommandOutcome(report.result().name(), "Forwarded to " + leader
-					+ ", which carries the command out within 15 seconds, unless its term ends first");
+			case SAVED -> new CommandOutcome(report.result().name(),
+					"Forwarded to " + leader + ". If that instance is running"
+							+ (endpoint.equals("lockjobs") ? ", has the job" : "")
+							+ " and still leads, it carries the command out within 15 seconds");
+			case UNAVAILABLE -> new CommandOutcome(NO_ANSWER, STORE_UNAVAILABLE);
 			case SENT -> new CommandOutcome(report.result().name(),
 					"Forwarded to " + leader + ". If nothing changes, send the command to that instance");
 			case UNCONFIRMED -> new CommandOutcome(NO_ANSWER, "The store has not confirmed the command for " + leader
@@ -77,7 +82,9 @@ public record CommandOutcome(String result, String message) {
 			case FORWARDED -> "Forwarded to the leader. If nothing changes, send the command to that instance";
 			case WRONG_TERM -> "Not done: the current term is not the expected one";
 			case NO_LEADER -> "Not done: no leader is known";
-			case UNKNOWN_CANDIDATE -> "Not done: 'to' is not a known candidate for the role";
+			case UNKNOWN_CANDIDATE ->
+				"Not done: 'to' is not a known candidate for the role. An instance is no candidate "
+						+ "while it is paused, not ready, or cooling down after a term";
 			case NOT_CAMPAIGNING -> "Not done: this instance does not campaign for the role";
 		});
 	}

@@ -31,7 +31,9 @@ public record ForcedRelease(String result, String message) {
 		String instance = "Instance " + report.holder();
 		return switch (report.delivery()) {
 			case SAVED ->
-				new ForcedRelease(ASKED, instance + " was asked to release it, and does so within 15 seconds");
+				new ForcedRelease(ASKED, instance + " was asked to release it. If that instance is running and "
+						+ "still works under the lock, it does so within 15 seconds");
+			case UNAVAILABLE -> new ForcedRelease(NO_ANSWER, CommandOutcome.STORE_UNAVAILABLE);
 			case SENT ->
 				new ForcedRelease(ASKED, instance + " was asked to release it. If the lock is still held under "
 						+ "that token in a moment, send the request to that instance");

@@ -67,7 +67,7 @@ public class LeadershipEndpoint {
 	public CommandOutcome command(@Selector String role, @Nullable String action, @Nullable String to,
 			@Nullable Long expectedTerm, @Nullable Duration cooldown, @Nullable Duration drainTimeout) {
 		// Asking for the status of a role would register it
-		if (!knows(role)) {
+		if (!knows(role) && !(("stepDown".equals(action) || "transfer".equals(action)) && isLedElsewhere(role))) {
 			return new CommandOutcome(CommandOutcome.UNKNOWN_ROLE, "Role '" + role + "' is unknown to this instance");
 		}
 		try {
@@ -108,6 +108,21 @@ public class LeadershipEndpoint {
 	private static CommandOutcome noAnswer() {
 		return new CommandOutcome(CommandOutcome.NO_ANSWER,
 				"No answer yet: the command may still take effect, so check the role again");
+	}
+
+	/** An instance that does not campaign for a role can still forward its commands. */
+	private boolean isLedElsewhere(String role) {
+		try {
+			return this.election instanceof QuorumLeaderElection own
+					&& Boolean.TRUE.equals(EndpointWait.await(own.hasLeader(role)));
+		}
+		catch (IllegalArgumentException ex) {
+			return false;
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
 	}
 
 	private boolean knows(String role) {

@@ -65,8 +65,8 @@ final class JdbcMailbox implements Mailbox {
 	}
 
 	@Override
-	public CompletionStage<?> saveCommand(String instance, Command command) {
-		return ask((rows) -> rows.saveCommand(instance, command));
+	public CompletionStage<?> saveCommand(String instance, String id, String text) {
+		return ask((rows) -> rows.saveCommand(instance, id, text));
 	}
 
 	@Override

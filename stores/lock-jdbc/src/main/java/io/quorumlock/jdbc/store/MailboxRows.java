@@ -75,8 +75,8 @@ public final class MailboxRows {
 	}
 
 	/** Returns the number of rows that the command has taken. */
-	public int saveCommand(String instance, Mailbox.Command command) throws SQLException {
-		return write(MailRow.split(this.commands + command.id(), instance, command.text(), Mailbox.COMMAND_LIFETIME));
+	public int saveCommand(String instance, String id, String text) throws SQLException {
+		return write(MailRow.split(this.commands + id, instance, text, Mailbox.COMMAND_LIFETIME));
 	}
 
 	/** Returns the number of rows that have been written or removed. */
@@ -123,7 +123,8 @@ public final class MailboxRows {
 		return new Mailbox.Mail(
 				texts.stream()
 					.filter((each) -> each.key().startsWith(this.commands))
-					.map((each) -> new Mailbox.Command(each.key().substring(this.commands.length()), each.text()))
+					.map((each) -> new Mailbox.Command(each.key().substring(this.commands.length()), each.text(),
+							Mailbox.COMMAND_LIFETIME.minus(each.remaining())))
 					.toList(),
 				texts.stream()
 					.filter((each) -> each.key().startsWith(this.notices))

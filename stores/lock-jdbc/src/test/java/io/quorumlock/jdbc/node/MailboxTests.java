@@ -56,9 +56,12 @@ class MailboxTests {
 		QuorumLockManager ann = connect("shop", "ann");
 		QuorumLockManager bob = connect("shop", "bob");
 		QuorumLockManager namesake = connect("bank", "bob");
-		Mailbox.Command command = new Mailbox.Command("1a", "force '; -- 100% \\ " + "東🔒".repeat(200) + " ");
-		ask(ann, (mailbox) -> mailbox.saveCommand("bob", command));
-		assertThat(ask(bob, (mailbox) -> mailbox.read(false)).commands()).containsExactly(command);
+		String text = "force '; -- 100% \\ " + "東🔒".repeat(200) + " ";
+		ask(ann, (mailbox) -> mailbox.saveCommand("bob", "1a", text));
+		Databases.execute(this.url, "update lock_session set expires_at = expires_at - 1000 where id like '@command%'");
+		List<Mailbox.Command> commands = ask(bob, (mailbox) -> mailbox.read(false)).commands();
+		assertThat(commands).extracting(Mailbox.Command::id, Mailbox.Command::text).containsExactly(tuple("1a", text));
+		assertThat(commands.get(0).age()).isGreaterThan(Duration.ofMillis(900));
 		assertThat(ask(ann, (mailbox) -> mailbox.read(true)).commands()).isEmpty();
 		assertThat(ask(namesake, (mailbox) -> mailbox.read(true)).commands()).isEmpty();
 		Databases.execute(this.url,
