@@ -56,6 +56,7 @@ lock:
     database: bank
     collection: bank_locks
   jdbc:
+    fence-wait-mode: auto
     initialize-schema: always
     table-prefix: bank_lock_
     url: jdbc:h2:mem:bank

@@ -27,6 +27,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.fence.FenceSweep;
+import io.quorumlock.jdbc.fence.FenceWaitMode;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
@@ -46,6 +47,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mockito.BDDMockito;
@@ -101,6 +103,8 @@ class FenceWaitTests {
 	private String database;
 
 	private String url;
+
+	private FenceWaitMode mode = FenceWaitMode.AUTO;
 
 	private JdbcTemplate observer;
 
@@ -158,6 +162,14 @@ class FenceWaitTests {
 		callEndsAndLeavesNothingBehind(product, use);
 	}
 
+	@Tag("slow")
+	@ParameterizedTest
+	@EnumSource
+	void serverOfPostgresEndsTheCallInEachUse(Use use) throws SQLException {
+		this.mode = FenceWaitMode.SERVER;
+		callEndsAndLeavesNothingBehind("postgresql", use);
+	}
+
 	@Test
 	void spareConnectionTellsWhichOfSeveralFrozenSessionsBlocks() throws SQLException {
 		start("postgresql");
@@ -187,6 +199,12 @@ class FenceWaitTests {
 		List<Object> before = timeouts(this.pool);
 		TenantDatabase.locked(LOCK, 1, transactions(this.pool),
 				() -> assertThat(timeouts(this.pool)).isEqualTo(before));
+	}
+
+	@Test
+	void statementsOfTheApplicationKeepTheirTimeoutsIfTheServerLimitsTheWait() throws SQLException {
+		this.mode = FenceWaitMode.SERVER;
+		statementsOfTheApplicationKeepTheirTimeouts("postgresql");
 	}
 
 	/** The numbers are those of the fence without a limit. */
@@ -220,6 +238,7 @@ class FenceWaitTests {
 			"preferQueryMode=extendedForPrepared", "autosave=always&cleanupSavepoints=true", "stringtype=unspecified" })
 	void serverOfPostgresEndsTheWaitIfCancelRequestsAreLost(String option) throws SQLException {
 		start("postgresql");
+		this.mode = FenceWaitMode.SERVER;
 		FaultProxy proxy = open(FaultProxy.start(URI.create(this.url.substring("jdbc:".length())).getPort()));
 		DataSource single = new SingleConnectionDataSource(
 				open(DriverManager.getConnection(this.url.replaceFirst(":\\d+/", ":" + proxy.port() + "/") + "&"
@@ -254,9 +273,11 @@ class FenceWaitTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "lock_timeout", "statement_timeout" })
-	void shorterTimeoutOfTheApplicationEndsTheWait(String setting) throws SQLException {
+	@CsvSource({ "lock_timeout, SERVER", "statement_timeout, SERVER", "lock_timeout, CLIENT",
+			"statement_timeout, CLIENT" })
+	void shorterTimeoutOfTheApplicationEndsTheWait(String setting, FenceWaitMode waitMode) throws SQLException {
 		start("postgresql");
+		this.mode = waitMode;
 		this.pool.setConnectionInitSql("set " + setting + " = '500ms'");
 		freeze("account", 1);
 		assertThatExceptionOfType(CannotAcquireLockException.class)
@@ -264,9 +285,11 @@ class FenceWaitTests {
 	}
 
 	/** A trigger stands for a series of waits, each of which is below the limit. */
-	@Test
-	void limitCountsForTheWholeStatementOnPostgres() throws SQLException {
+	@ParameterizedTest
+	@EnumSource(names = { "SERVER", "CLIENT" })
+	void limitCountsForTheWholeStatementOnPostgres(FenceWaitMode waitMode) throws SQLException {
 		start("postgresql");
+		this.mode = waitMode;
 		this.observer.execute("""
 				create function linger() returns trigger language plpgsql as 'begin perform pg_sleep(3600); end';
 				create trigger linger before insert on lock_fence execute function linger()""");
@@ -305,6 +328,20 @@ class FenceWaitTests {
 			assertThatExceptionOfType(CannotAcquireLockException.class)
 				.isThrownBy(context.getBean(Accounts.class)::mustNotRun)
 				.withMessageContaining(session(frozen));
+		});
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "auto, false", "server, true", "client, false" })
+	void propertyChoosesWhoLimitsTheWait(String value, boolean isServer) throws SQLException {
+		start("postgresql");
+		application().withPropertyValues("lock.jdbc.fence-wait-mode=" + value).run((context) -> {
+			this.observer.execute("""
+					create function tell() returns trigger language plpgsql
+					as 'begin raise exception ''limit <%>'', current_setting(''lock_timeout''); end';
+					create trigger tell before insert on lock_fence execute function tell()""");
+			assertThat(catchThrowable(context.getBean(Accounts.class)::mustNotRun))
+				.hasMessageMatching("(?s).*limit <" + (isServer ? "\\d+\\D+" : "0") + ">.*");
 		});
 	}
 
@@ -455,7 +492,7 @@ class FenceWaitTests {
 
 	private TransactionFence fence(DataSource dataSource, Duration limit) {
 		String schema = this.observer.execute((ConnectionCallback<String>) new Fence("lock_")::schemaOfTable);
-		return new TransactionFence(new Fence("lock_"), dataSource, (any) -> schema,
+		return new TransactionFence(new Fence("lock_", this.mode), dataSource, (any) -> schema,
 				(lock) -> List.of(lock.isRole() ? "account" : lock.name()), Ticker.system(), (task) -> {
 					this.delayed.add(task);
 					return () -> this.delayed.remove(task);

@@ -22,11 +22,14 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * R2DBC database. If not set, it is the user in the URL or in the R2DBC settings.
  * @param password Password with which the library connects to 'lock.jdbc.url' or to the
  * R2DBC database. If not set, it is the password in the URL or in the R2DBC settings.
+ * @param fenceWaitMode Who enforces 'lock.fence-wait-time' on PostgreSQL. Set it to
+ * 'client' if you reach Amazon RDS Proxy under a host name of your own, also on MySQL and
+ * MariaDB.
  */
 @ConfigurationProperties("lock.jdbc")
 public record JdbcLockProperties(@DefaultValue("always") InitializeSchema initializeSchema,
 		@DefaultValue("lock_") String tablePrefix, @Nullable String url, @Nullable String username,
-		@Nullable String password) {
+		@Nullable String password, @DefaultValue("auto") FenceWaitMode fenceWaitMode) {
 
 	/**
 	 * Spring asks for the hash code of each bean at startup, and the generated method
@@ -58,6 +61,22 @@ public record JdbcLockProperties(@DefaultValue("always") InitializeSchema initia
 
 		/** Never creates tables. */
 		NEVER
+
+	}
+
+	/**
+	 * Who ends the wait of a fenced transaction on PostgreSQL.
+	 */
+	public enum FenceWaitMode {
+
+		/** The client behind RDS Proxy and without a pooler, and otherwise the server. */
+		AUTO,
+
+		/** The server, through two calls of {@code set_config} in each transaction. */
+		SERVER,
+
+		/** The client, which cancels the statement or closes the connection. */
+		CLIENT
 
 	}
 

@@ -7,6 +7,7 @@ import java.util.Objects;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceWaitMode;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -65,7 +66,8 @@ public final class TransactionFenceAutoConfiguration {
 		SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("lock-fence-");
 		DataSource only = (properties.fenceTransactions() != null) ? null
 				: ofTransactions(new DataSourceBeans(beans).ofLocks());
-		return new TransactionFence(new Fence(jdbc.tablePrefix()), only, new ApplicationLockTableLocator(store),
+		Fence fence = new Fence(jdbc.tablePrefix(), FenceWaitMode.valueOf(jdbc.fenceWaitMode().name()));
+		return new TransactionFence(fence, only, new ApplicationLockTableLocator(store),
 				(lock) -> manager.getObject().engine().settings().fullNames(lock), SystemTimeSource.unlessDefined(time),
 				(task) -> manager.getObject()
 					.engine()

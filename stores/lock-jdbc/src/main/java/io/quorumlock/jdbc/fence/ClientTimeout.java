@@ -1,5 +1,6 @@
 package io.quorumlock.jdbc.fence;
 
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
@@ -20,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Cancels a statement that takes too long, as most drivers do for a query timeout.
  * MariaDB's driver instead turns that timeout into {@code SET STATEMENT}, after which a
- * proxy may tie the application's connection to one server.
+ * proxy may tie the application's connection to one server. Unlike a query timeout, this
+ * one also ends the wait if the cancel request is lost, by giving the connection up.
  */
 final class ClientTimeout {
 
@@ -86,7 +88,8 @@ final class ClientTimeout {
 			statement.execute();
 		}
 		catch (SQLException ex) {
-			throw (timeout.end() && !FenceBlockerFinder.isTimeout(ex))
+			boolean isOverdue = timeout.end() || (usualMillis >= 0 && hasGivenUp(ex));
+			throw (isOverdue && !FenceBlockerFinder.isTimeout(ex))
 					? new SQLTimeoutException(ex.getMessage(), ex.getSQLState(), ex.getErrorCode(), ex) : ex;
 		}
 		finally {
@@ -96,6 +99,27 @@ final class ClientTimeout {
 				connection.setNetworkTimeout(Runnable::run, usualMillis);
 			}
 		}
+	}
+
+	/** Returns whether the socket timeout of a connection leaves the time to cancel. */
+	static boolean canWait(Connection connection, int seconds) throws SQLException {
+		try {
+			int usual = connection.getNetworkTimeout();
+			return usual == 0 || usual >= TimeUnit.SECONDS.toMillis(seconds + (long) CANCEL_SECONDS);
+		}
+		catch (SQLFeatureNotSupportedException | UnsupportedOperationException | AbstractMethodError ex) {
+			return false;
+		}
+	}
+
+	/** Returns whether a statement has cost its connection, because no answer came. */
+	static boolean hasGivenUp(SQLException failure) {
+		for (Throwable cause = failure.getCause(); cause != null; cause = cause.getCause()) {
+			if (cause instanceof SocketTimeoutException) {
+				return true;
+			}
+		}
+		return false;
 	}
 
 	/** Returns the timeout to restore, or -1 if the connection keeps its own. */

@@ -56,6 +56,8 @@ public final class Fence {
 
 	private final String prefix;
 
+	private final FenceWaitModeSelector waitModes;
+
 	/**
 	 * The token with which this process has last entered, by table and lock name. For
 	 * such a token, reading the row is usually enough.
@@ -72,7 +74,12 @@ public final class Fence {
 	};
 
 	public Fence(String prefix) {
+		this(prefix, FenceWaitMode.AUTO);
+	}
+
+	public Fence(String prefix, FenceWaitMode waitMode) {
 		this.prefix = prefix;
+		this.waitModes = new FenceWaitModeSelector(waitMode);
 	}
 
 	/**
@@ -109,7 +116,7 @@ public final class Fence {
 
 	/** Fails unless the table exists and has our columns. */
 	private void requireTable(Connection connection, int seconds) throws SQLException {
-		new FenceTableCheck(named("lock_fence"), connection, State.RUNNING, seconds)
+		new FenceTableCheck(this, named("lock_fence"), connection, State.RUNNING, seconds)
 			.query("select token from lock_fence where name = ? and raised_at is not null", List.of(""));
 	}
 
@@ -137,7 +144,16 @@ public final class Fence {
 	}
 
 	FenceLookup lookup(Connection connection) throws SQLException {
-		return new FenceLookup(connection, Dialect.of(connection), this.prefix);
+		return new FenceLookup(connection, Dialect.of(connection), this.prefix, this.waitModes);
+	}
+
+	FenceWaitModeSelector waitModes() {
+		return this.waitModes;
+	}
+
+	/** Returns the URL of a connection, which may contain a password. */
+	static String url(Connection connection) throws SQLException {
+		return String.valueOf(connection.getMetaData().getURL());
 	}
 
 	boolean namesSchema() {
@@ -156,7 +172,7 @@ public final class Fence {
 
 	Outcome enter(String table, Connection connection, State state, String name, long token, int seconds)
 			throws SQLException {
-		Outcome outcome = enter(new FenceTableCheck(table, connection, state, seconds),
+		Outcome outcome = enter(new FenceTableCheck(this, table, connection, state, seconds),
 				NameColumnCodec.of(name, connection), token);
 		if (outcome == null) {
 			throw keptChanging(name);
@@ -203,7 +219,7 @@ public final class Fence {
 	/** Does the work of {@link FenceRows#tryEnter} for a single row. */
 	Optional<Outcome> tryEnter(FenceTable table, String before, Connection connection, State state, String name,
 			long token, int seconds) throws SQLException {
-		FenceTableCheck entry = new FenceTableCheck(table.sql(), connection, state, seconds);
+		FenceTableCheck entry = new FenceTableCheck(this, table.sql(), connection, state, seconds);
 		String key = NameColumnCodec.of(name, connection);
 		if (state == State.ONE_OF_SEVERAL || isRaised(table.sql(), key, token)) {
 			return Optional.ofNullable(read(entry, guard(entry, table, before), key, token, false));

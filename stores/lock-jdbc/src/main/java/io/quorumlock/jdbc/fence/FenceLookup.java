@@ -24,7 +24,7 @@ final class FenceLookup {
 	private static final String POSTGRESQL = "select current_database(), current_schema(), current_user, "
 			+ "cast(extract(epoch from pg_postmaster_start_time()) as text), n.nspname, pg_table_is_visible(c.oid), "
 			+ "n.nspname = cast(? as name), " + mayUse("current_user") + ", " + mayUse("session_user")
-			+ " from (select 1) one left join (pg_class c join pg_namespace n on n.oid = c.relnamespace) "
+			+ ", pg_backend_pid() from (select 1) one left join (pg_class c join pg_namespace n on n.oid = c.relnamespace) "
 			+ "on c.relname = cast(? as name) and (n.nspname = cast(? as name) or pg_table_is_visible(c.oid))";
 
 	private static final String MARIADB = "select database(), current_user(), concat(@@hostname, ' ', @@port), "
@@ -40,16 +40,20 @@ final class FenceLookup {
 
 	private final String url;
 
+	private final FenceWaitModeSelector waitModes;
+
 	/** The name of the table, without a schema. */
 	private final String name;
 
 	/** The schema that the table prefix names, if it does. */
 	private final @Nullable String named;
 
-	FenceLookup(Connection connection, Dialect dialect, String prefix) throws SQLException {
+	FenceLookup(Connection connection, Dialect dialect, String prefix, FenceWaitModeSelector waitModes)
+			throws SQLException {
 		this.connection = connection;
 		this.dialect = dialect;
-		this.url = String.valueOf(connection.getMetaData().getURL());
+		this.url = Fence.url(connection);
+		this.waitModes = waitModes;
 		int dot = prefix.indexOf('.');
 		this.name = prefix.substring(dot + 1) + "fence";
 		this.named = (dot < 0) ? null : prefix.substring(0, dot);
@@ -100,6 +104,7 @@ final class FenceLookup {
 				while (rows.next()) {
 					place = place(rows.getString(2), rows.getString(1));
 					user = rows.getString(3);
+					this.waitModes.noteBackend(this.url, this.connection, rows.getInt(10));
 					String schema = rows.getString(5);
 					if (schema != null) {
 						Access other = rows.getBoolean(9) ? Access.AS_LOGIN : Access.DENIED;

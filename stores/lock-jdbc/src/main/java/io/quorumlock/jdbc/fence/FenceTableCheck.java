@@ -16,21 +16,22 @@ import io.quorumlock.jdbc.store.PrimaryKeyCheck;
  * The fence check of one transaction in one table of the {@link Fence}. It runs
  * statements that call the table {@code lock_fence}.
  *
+ * @param fence the fence to which the table belongs
  * @param table the real name of the table
  * @param connection the connection of the transaction
  * @param dialect the dialect of the connection
  * @param state what the transaction has done so far
  * @param seconds the limit for each statement, or 0 for none
  */
-record FenceTableCheck(String table, Connection connection, Dialect dialect, State state, int seconds) {
+record FenceTableCheck(Fence fence, String table, Connection connection, Dialect dialect, State state, int seconds) {
 
 	/** The savepoint between raising the tokens and the work of a new transaction. */
 	static final String BEGINNING = "begun_under_lock";
 
 	static final String SET_SAVEPOINT = "savepoint " + BEGINNING;
 
-	FenceTableCheck(String table, Connection connection, State state, int seconds) throws SQLException {
-		this(table, connection, Dialect.of(connection), state, seconds);
+	FenceTableCheck(Fence fence, String table, Connection connection, State state, int seconds) throws SQLException {
+		this(fence, table, connection, Dialect.of(connection), state, seconds);
 	}
 
 	/** Sets the savepoint if the transaction is new, and returns {@code true}. */
@@ -64,14 +65,23 @@ record FenceTableCheck(String table, Connection connection, Dialect dialect, Sta
 	private <T> T run(String sql, List<Object> values, Result<T> result) throws SQLException {
 		String savepoint = sql.startsWith("savepoint") ? sql.substring(0, sql.indexOf(';') + 1) : "";
 		String own = sql.substring(savepoint.length()).replace("lock_fence", this.table);
-		boolean serverLimits = this.dialect == Dialect.POSTGRESQL && this.seconds > 0;
+		boolean isLimitedOnPostgres = this.dialect == Dialect.POSTGRESQL && this.seconds > 0;
+		String url = isLimitedOnPostgres ? Fence.url(this.connection) : "";
+		boolean clientLimits = isLimitedOnPostgres
+				&& this.fence.waitModes().limitsOnClient(url, this.connection, this.seconds);
+		boolean serverLimits = isLimitedOnPostgres && !clientLimits;
 		boolean autoCommit = serverLimits && this.connection.getAutoCommit();
 		// The savepoint comes first, so that a return to it also restores the timeouts
 		try (PreparedStatement statement = this.connection.prepareStatement(
 				savepoint + (serverLimits ? PostgresTimeouts.around(own, this.seconds, autoCommit) : own))) {
 			PlainSql.bind(statement, values);
-			// With auto-commit, some modes of the driver send each part as a transaction
-			execute(statement, (serverLimits && !autoCommit) ? 0 : this.seconds);
+			if (clientLimits) {
+				executeWithCancel(statement, url);
+			}
+			else {
+				// With auto-commit, the driver may send each part as a transaction
+				execute(statement, (serverLimits && !autoCommit) ? 0 : this.seconds);
+			}
 			if (!savepoint.isEmpty()) {
 				statement.getMoreResults();
 			}
@@ -82,6 +92,18 @@ record FenceTableCheck(String table, Connection connection, Dialect dialect, Sta
 		}
 		catch (SQLException ex) {
 			throw PrimaryKeyCheck.explainForFence(this.table, ForeignTableException.explain(this.table, ex));
+		}
+	}
+
+	private void executeWithCancel(PreparedStatement statement, String url) throws SQLException {
+		try {
+			ClientTimeout.execute(statement, this.seconds);
+		}
+		catch (SQLException ex) {
+			if (ClientTimeout.hasGivenUp(ex)) {
+				this.fence.waitModes().doubt(url);
+			}
+			throw ex;
 		}
 	}
 

@@ -66,7 +66,7 @@ public final class FenceTables {
 
 	/** The table to try without asking the database first. */
 	@Nullable FenceTable usual(Connection connection) throws SQLException {
-		String url = String.valueOf(connection.getMetaData().getURL());
+		String url = Fence.url(connection);
 		synchronized (this) {
 			return (!this.varied && this.usual != null && this.usual.url().equals(url)) ? this.usual : null;
 		}

@@ -3,7 +3,7 @@ package io.quorumlock.jdbc.fence;
 /**
  * Lets PostgreSQL itself limit how long a statement of the {@link Fence} waits. The
  * driver would enforce a query timeout with a cancel request on another connection, which
- * a pooler may lose.
+ * a pooler may lose. {@link FenceWaitModeSelector} decides where this class is used.
  * <p>
  * A query ahead of the statement lowers {@code lock_timeout} for the transaction, and a
  * query behind it restores the application's value. All three share a round trip. If the

@@ -174,7 +174,8 @@ public final class SharedToken {
 		}
 
 		private FenceTableCheck entry(FenceTable table, Connection connection) throws SQLException {
-			return new FenceTableCheck(table.sql(), connection, State.ONE_OF_SEVERAL, this.seconds.getAsInt());
+			return new FenceTableCheck(this.fence, table.sql(), connection, State.ONE_OF_SEVERAL,
+					this.seconds.getAsInt());
 		}
 
 		private String key(Connection connection) throws SQLException {

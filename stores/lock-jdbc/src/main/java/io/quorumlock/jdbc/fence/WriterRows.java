@@ -92,7 +92,7 @@ final class WriterRows implements FenceRows {
 	}
 
 	private FenceTableCheck entry(FenceTable table, Connection connection, State as) throws SQLException {
-		return new FenceTableCheck(table.sql(), connection, as, this.seconds.getAsInt());
+		return new FenceTableCheck(this.fence, table.sql(), connection, as, this.seconds.getAsInt());
 	}
 
 	private boolean isRaised(FenceTable table) {
