@@ -63,7 +63,8 @@ public final class FenceSweep {
 	 * transaction open. After a failure, the next call repeats the page.
 	 */
 	public Step step(Connection connection) throws SQLException {
-		try (SweptTable table = new SweptTable(connection, this.fence.lookup(connection).sql(this.schema))) {
+		try (SweptTable table = new SweptTable(connection, this.fence.lookup(connection).sql(this.schema),
+				this.fence.waitModes().avoidsPinning(Fence.url(connection)))) {
 			table.open();
 			FencePages claimed = this.pages;
 			if (claimed != null && moveClaim(table, this.page)) {

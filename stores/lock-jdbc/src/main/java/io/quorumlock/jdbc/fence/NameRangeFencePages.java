@@ -1,5 +1,6 @@
 package io.quorumlock.jdbc.fence;
 
+import java.nio.charset.StandardCharsets;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,19 +33,13 @@ final class NameRangeFencePages implements FencePages {
 	/** How many old rows a page has at most. */
 	private static final int OLD_ROWS = 2500;
 
-	/** How many names a statement has. */
+	/** How many names a statement has at most. */
 	private static final int NAMES = 500;
 
-	private static final String LISTED = " from lock_fence f where f.name in " + PlainSql.placeholders(NAMES);
+	/** RDS Proxy pins a session after 16 KB, which also has to hold the other text. */
+	private static final int UNPINNED_BYTES = 15_000;
 
-	/**
-	 * Looks up each name alone. For a list of names, InnoDB may scan and lock the whole
-	 * table, even with an index hint. The empty query gives the names the collation of
-	 * the column, without which the key could not be used.
-	 */
-	private static final String JOINED = " from (select name from lock_fence where 1 = 0"
-			+ " union all select ?".repeat(NAMES) + ") n straight_join lock_fence f force index (primary) "
-			+ "where f.name = n.name";
+	private static final String FURTHER_NAME = " union all select ?";
 
 	private static final String BOOKMARK = "#cleanup after ";
 
@@ -71,9 +66,10 @@ final class NameRangeFencePages implements FencePages {
 		List<String> old = names(table, (last.isEmpty() ? "" : " and name <= ?") + " and " + table.isOld(), last, 0,
 				OLD_ROWS);
 		if (!old.isEmpty()) {
+			int size = table.avoidsPinning() ? namesThatFit(old) : NAMES;
 			table.inTransaction(() -> {
-				for (int i = 0; i < old.size(); i += NAMES) {
-					deleteUnlocked(table, old.subList(i, Math.min(old.size(), i + NAMES)));
+				for (int i = 0; i < old.size(); i += size) {
+					deleteUnlocked(table, old.subList(i, Math.min(old.size(), i + size)), size);
 				}
 			});
 		}
@@ -134,21 +130,45 @@ final class NameRangeFencePages implements FencePages {
 				+ condition + " order by name" + limit, all, (row) -> row.getString(1));
 	}
 
-	private static void deleteUnlocked(SweptTable table, List<String> names) throws SQLException {
+	/**
+	 * Returns how many names a statement may have without pinning the session. Drivers
+	 * put the names into its text. The result is a power of two, to keep the texts few.
+	 */
+	private static int namesThatFit(List<String> names) {
+		int longest = names.stream().mapToInt(NameRangeFencePages::literalBytes).max().orElse(0);
+		return Integer.highestOneBit(Math.min(NAMES, UNPINNED_BYTES / (FURTHER_NAME.length() + longest)));
+	}
+
+	private static int literalBytes(String name) {
+		long escaped = name.chars().filter((each) -> each < ' ' || each == '\'' || each == '"' || each == '\\').count();
+		return name.getBytes(StandardCharsets.UTF_8).length + (int) escaped + "''".length();
+	}
+
+	/**
+	 * Looks up each name alone. For a list of names, InnoDB may scan and lock the whole
+	 * table, even with an index hint. The empty query gives the names the collation of
+	 * the column, without which the key could not be used.
+	 */
+	private static String joined(int size) {
+		return " from (select name from lock_fence where 1 = 0" + FURTHER_NAME.repeat(size)
+				+ ") n straight_join lock_fence f force index (primary) where f.name = n.name";
+	}
+
+	private static void deleteUnlocked(SweptTable table, List<String> names, int size) throws SQLException {
 		boolean isH2 = table.dialect() == Dialect.H2;
-		String named = isH2 ? LISTED : JOINED;
+		String named = isH2 ? " from lock_fence f where f.name in " + PlainSql.placeholders(size) : joined(size);
 		// A token may have been raised since the names were read
 		List<String> locked = table.query("select f.name" + named + " and " + table.isOld() + " for update skip locked",
-				filled(names), (row) -> row.getString(1));
+				filled(names, size), (row) -> row.getString(1));
 		if (!locked.isEmpty()) {
-			table.change((isH2 ? "delete" : "delete f") + named, filled(locked));
+			table.change((isH2 ? "delete" : "delete f") + named, filled(locked, size));
 		}
 	}
 
 	/** Adds nulls, so that the driver's cache sees only one text of a statement. */
-	private static List<@Nullable String> filled(List<String> names) {
+	private static List<@Nullable String> filled(List<String> names, int size) {
 		List<@Nullable String> all = new ArrayList<>(names);
-		all.addAll(Collections.nCopies(NAMES - names.size(), null));
+		all.addAll(Collections.nCopies(size - names.size(), null));
 		return all;
 	}
 

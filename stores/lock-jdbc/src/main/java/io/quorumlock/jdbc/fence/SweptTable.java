@@ -35,20 +35,34 @@ final class SweptTable implements AutoCloseable {
 			"set local lock_timeout = '100ms'", "set local statement_timeout = '" + SECONDS + "s'",
 			"set local synchronous_commit = off");
 
+	/**
+	 * The same without {@code set}, after which RDS Proxy may pin the session. The client
+	 * limits the statement, and does not wait for a locked table at all.
+	 */
+	private static final List<String> POSTGRESQL_UNPINNED = List.of("begin isolation level read committed",
+			"lock table lock_fence in row exclusive mode nowait");
+
 	private final Connection connection;
 
 	private final Dialect dialect;
 
 	private final String name;
 
+	private final boolean avoidsPinning;
+
+	/** What precedes each statement on PostgreSQL. */
+	private final List<String> preamble;
+
 	private final boolean hadAutoCommit;
 
 	private final H2LockTimeout h2Timeout;
 
-	SweptTable(Connection connection, String name) throws SQLException {
+	SweptTable(Connection connection, String name, boolean avoidsPinning) throws SQLException {
 		this.connection = connection;
 		this.dialect = Dialect.of(connection);
 		this.name = name;
+		this.avoidsPinning = avoidsPinning;
+		this.preamble = avoidsPinning ? POSTGRESQL_UNPINNED : POSTGRESQL;
 		this.hadAutoCommit = connection.getAutoCommit();
 		this.h2Timeout = new H2LockTimeout(connection);
 	}
@@ -57,7 +71,7 @@ final class SweptTable implements AutoCloseable {
 	void open() throws SQLException {
 		// A rollback must not undo the statements that have set the connection up
 		FenceSetupCommits.commit(this.connection);
-		this.connection.setAutoCommit(this.dialect != Dialect.POSTGRESQL);
+		this.connection.setAutoCommit(this.dialect != Dialect.POSTGRESQL || this.avoidsPinning);
 		if (this.dialect == Dialect.H2) {
 			this.h2Timeout.lowerTo(SECONDS);
 		}
@@ -65,6 +79,11 @@ final class SweptTable implements AutoCloseable {
 
 	Dialect dialect() {
 		return this.dialect;
+	}
+
+	/** Returns whether the statements must not make RDS Proxy pin the session. */
+	boolean avoidsPinning() {
+		return this.avoidsPinning;
 	}
 
 	int majorVersion() throws SQLException {
@@ -137,10 +156,10 @@ final class SweptTable implements AutoCloseable {
 	}
 
 	private PreparedStatement prepare(String sql) throws SQLException {
-		String own = sql.replace("lock_fence", this.name);
 		// With the commit in the same round trip, a frozen instance keeps no row locked
-		return this.connection.prepareStatement(
-				(this.dialect == Dialect.POSTGRESQL) ? String.join("; ", POSTGRESQL) + "; " + own + "; commit" : own);
+		String all = (this.dialect == Dialect.POSTGRESQL) ? String.join("; ", this.preamble) + "; " + sql + "; commit"
+				: sql;
+		return this.connection.prepareStatement(all.replace("lock_fence", this.name));
 	}
 
 	@SuppressWarnings("try")
@@ -152,6 +171,9 @@ final class SweptTable implements AutoCloseable {
 			if (this.dialect.isMySqlOrMariaDb()) {
 				ClientTimeout.execute(statement, SECONDS);
 			}
+			else if (this.dialect == Dialect.POSTGRESQL && this.avoidsPinning) {
+				executeInOwnTransaction(statement);
+			}
 			else {
 				statement.execute();
 			}
@@ -160,9 +182,25 @@ final class SweptTable implements AutoCloseable {
 			throw ForeignTableException.explain(this.name, ex);
 		}
 		if (this.dialect == Dialect.POSTGRESQL) {
-			for (int skipped = 0; skipped < POSTGRESQL.size(); skipped++) {
+			for (int skipped = 0; skipped < this.preamble.size(); skipped++) {
 				statement.getMoreResults();
 			}
+		}
+	}
+
+	/** With auto-commit, the driver does not end a transaction that has failed. */
+	private void executeInOwnTransaction(PreparedStatement statement) throws SQLException {
+		try {
+			ClientTimeout.execute(statement, SECONDS);
+		}
+		catch (SQLException | RuntimeException | Error ex) {
+			try {
+				PlainSql.execute(this.connection, "rollback");
+			}
+			catch (SQLException also) {
+				ex.addSuppressed(also);
+			}
+			throw ex;
 		}
 	}
 
