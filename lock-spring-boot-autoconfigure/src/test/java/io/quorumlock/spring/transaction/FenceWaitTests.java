@@ -138,6 +138,7 @@ class FenceWaitTests {
 		List<Object> before = timeouts(this.pool);
 		Throwable thrown = catchThrowable(() -> deposit(use, SHORT));
 		assertThat(thrown).isInstanceOf(CannotAcquireLockException.class)
+			.isInstanceOf(FenceTimeoutException.class)
 			.hasMessageContainingAll("account", "lock.fence-wait-time")
 			.hasNoSuppressedExceptions();
 		if (product.equals("postgresql")) {

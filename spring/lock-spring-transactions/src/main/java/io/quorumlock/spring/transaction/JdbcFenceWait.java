@@ -4,16 +4,17 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import javax.sql.DataSource;
 
 import io.quorumlock.Lease;
-import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.fence.FenceBlockerFinder;
+import io.quorumlock.jdbc.fence.FenceCheck;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.TransactionTimedOutException;
 
@@ -33,7 +34,11 @@ final class JdbcFenceWait {
 	private final Connection connection;
 
 	/** The blocking sessions that {@link #warn} has found. */
-	private volatile List<String> seen = List.of();
+	private volatile List<String> blocking = List.of();
+
+	private volatile @Nullable FenceBlockerFinder finder;
+
+	private volatile @Nullable String entering;
 
 	JdbcFenceWait(FenceWait time, ConnectionHolder holder, Connection connection) {
 		this.time = time;
@@ -46,47 +51,80 @@ final class JdbcFenceWait {
 		return this.holder.hasTimeout() ? Math.min(seconds, this.holder.getTimeToLiveInSeconds()) : seconds;
 	}
 
+	/** Prepares the search for blocking sessions, before the transaction may wait. */
+	void begin(FenceCheck check) throws SQLException {
+		this.finder = check.blockerFinder();
+	}
+
+	/** Notes the stored name that the transaction enters, or that it has stopped. */
+	void enters(@Nullable String name) {
+		this.entering = name;
+	}
+
 	/** Warns of a long wait. This method uses another thread and another connection. */
 	void warn(Lease lease, DataSource dataSource) {
-		List<String> sessions = new ArrayList<>();
+		FenceBlockerFinder known = Objects.requireNonNull(this.finder);
+		List<String> possible = new ArrayList<>();
 		try {
-			FencedDatabases.withConnection(dataSource,
-					(other) -> sessions.addAll(FenceBlockerFinder.during(this.connection, other)));
+			FencedDatabases.withConnection(dataSource, (other) -> {
+				String name = this.entering;
+				if (name == null) {
+					// The pool took so long that the session may serve another call
+					return;
+				}
+				this.blocking = known.blocking(other, name);
+				if (this.blocking.isEmpty()) {
+					possible.addAll(known.possible(other, this.time.elapsed()));
+				}
+			});
 		}
 		catch (SQLException | RuntimeException ex) {
 			logger.debug("The database does not tell what a transaction waits for", ex);
 		}
-		this.seen = sessions;
+		List<String> certain = this.blocking;
+		String sessions = possible.isEmpty() ? ", or by a slow database"
+				: ", probably " + String.join("; or ", possible);
 		logger.warn(
 				"A transaction under lock '{}' is blocked by an open transaction of a former holder{}. It goes on when "
 						+ "that transaction ends, or fails after 'lock.fence-wait-time'. If the former holder is "
 						+ "frozen, terminate its database session. A backup or a maintenance command that locks the "
-						+ "fence table blocks in the same way",
-				lease.lock(), sessions.isEmpty() ? ", or by a slow database" : ": " + String.join("; ", sessions));
+						+ "fence table blocks in the same way{}",
+				lease.lock(), certain.isEmpty() ? sessions : ": " + String.join("; ", certain),
+				(certain.isEmpty() && possible.size() != 1) ? searchAdvice(known) : "");
 	}
 
 	/** Returns the exception for a wait that has timed out. */
-	RuntimeException giveUp(Fence fence, Lease lease, SQLException timeout) {
-		String message = explain(fence, lease);
-		return hasTransactionTimedOut() ? new TransactionTimedOutException(message, timeout)
-				: new CannotAcquireLockException(message, timeout);
+	RuntimeException giveUp(Lease lease, SQLException timeout) {
+		String message = explain(lease);
+		return hasTransactionTimedOut() ? new TransactionTimedOutAtFenceException(message, timeout)
+				: new FenceTimeoutException(message, timeout);
 	}
 
 	/** Uses the transaction's own connection, because the pool may have no other. */
-	private String explain(Fence fence, Lease lease) {
-		List<String> sessions = this.seen;
-		String setting = null;
+	private String explain(Lease lease) {
+		FenceBlockerFinder known = this.finder;
+		if (known == null) {
+			return this.time.timedOut(lease, List.of(), null);
+		}
+		List<String> sessions = this.blocking;
 		try {
-			setting = FenceBlockerFinder.setting(this.connection);
-			List<String> possible = FenceBlockerFinder.after(fence, this.connection, this.time.elapsed());
+			List<String> possible = known.possible(this.connection, this.time.elapsed());
 			List<String> certain = possible.stream().filter(sessions::contains).toList();
-			sessions = certain.isEmpty() ? possible : certain;
+			if (sessions.isEmpty() || !certain.isEmpty()) {
+				sessions = certain.isEmpty() ? possible : certain;
+			}
 		}
 		catch (SQLException | RuntimeException ex) {
 			// PostgreSQL has aborted the transaction unless this is its first lock
 			logger.debug("The database does not tell what a transaction has waited for", ex);
 		}
-		return this.time.timedOut(lease, sessions, setting);
+		return this.time.timedOut(lease, sessions, known.setting())
+				+ ((sessions.size() != 1) ? searchAdvice(known) : "");
+	}
+
+	private static String searchAdvice(FenceBlockerFinder finder) {
+		String advice = finder.searchAdvice();
+		return (advice != null) ? ". " + advice : "";
 	}
 
 	private boolean hasTransactionTimedOut() {

@@ -25,7 +25,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.core.Ordered;
-import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
@@ -248,7 +247,7 @@ public final class MongoTransactionFence implements NonJdbcFence {
 		}
 		catch (MongoException ex) {
 			if (MongoFence.isTimeout(ex)) {
-				throw new CannotAcquireLockException(
+				throw new FenceTimeoutException(
 						wait.timedOut(entry.lease(), List.of(), "transactionLifetimeLimitSeconds"), ex);
 			}
 			throw ex;

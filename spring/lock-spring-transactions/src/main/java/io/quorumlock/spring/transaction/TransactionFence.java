@@ -73,8 +73,6 @@ public final class TransactionFence {
 	/** MariaDB's error "Record has changed since last read". */
 	private static final int CHANGED_SINCE_SNAPSHOT = 1020;
 
-	private final Fence fence;
-
 	private final FencedDatabases databases;
 
 	/** Returns the stored names of a lock, each of which has a row in the fence table. */
@@ -113,7 +111,6 @@ public final class TransactionFence {
 	public TransactionFence(Fence fence, @Nullable DataSource only, LockTableLocator locks,
 			Function<LockName, List<String>> names, Ticker ticker, Delay later, @Nullable Duration waitTime) {
 		this.waitTime = waitTime;
-		this.fence = fence;
 		this.databases = new FencedDatabases(fence, only, locks, ticker, this.unfenced);
 		this.names = names;
 		this.later = later;
@@ -279,6 +276,7 @@ public final class TransactionFence {
 			}
 			FenceCheck check = this.databases.tablesOf(transaction.bean())
 				.open(transaction.connection(), !this.fenced.contains(holder), wait::secondsLeft);
+			wait.begin(check);
 			for (Lease lease : leases) {
 				current = lease;
 				if (!enter(lease, check, transaction, wait)) {
@@ -293,7 +291,7 @@ public final class TransactionFence {
 			if (this.databases.mayGoUnfenced(dataSource, transaction.connection(), ex)) {
 				return true;
 			}
-			RuntimeException reason = FenceBlockerFinder.isTimeout(ex) ? wait.giveUp(this.fence, current, ex)
+			RuntimeException reason = FenceBlockerFinder.isTimeout(ex) ? wait.giveUp(current, ex)
 					: translate(current, ex);
 			transaction.failed(ex, reason);
 			throw reason;
@@ -316,6 +314,7 @@ public final class TransactionFence {
 		Runnable cancel = this.later.run(() -> wait.warn(lease, transaction.dataSource()));
 		try {
 			for (Map<String, Long> tokens : FenceTokenSelector.of(lease, this.names)) {
+				wait.enters(tokens.keySet().iterator().next());
 				Fence.Outcome outcome = enter(lease, tokens, state, check, passed);
 				if (outcome == Fence.Outcome.REFUSED) {
 					throw new LeaseLostException(lease.lock(), Duration.ZERO, lease.fencingToken(),
@@ -328,6 +327,7 @@ public final class TransactionFence {
 			return true;
 		}
 		finally {
+			wait.enters(null);
 			cancel.run();
 		}
 	}

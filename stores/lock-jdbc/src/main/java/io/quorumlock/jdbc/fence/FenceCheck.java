@@ -68,6 +68,11 @@ public final class FenceCheck {
 		this.wantsSavepoint = first && this.dialect == Dialect.POSTGRESQL && !connection.getAutoCommit();
 	}
 
+	/** Returns a finder, which another thread may use while this transaction waits. */
+	public FenceBlockerFinder blockerFinder() throws SQLException {
+		return new FenceBlockerFinder(this.fence, this.connection, this.dialect);
+	}
+
 	/** The tables of this transaction, once it has entered with a lock. */
 	public List<FenceTable> tables() {
 		return this.tables;
