@@ -54,7 +54,7 @@ class LockExceptionHandler {
 		return retryLater(HttpStatus.SERVICE_UNAVAILABLE, "The service is temporarily unavailable. Try again later.");
 	}
 
-	private static ResponseEntity<ProblemDetail> retryLater(HttpStatus status, String detail) {
+	static ResponseEntity<ProblemDetail> retryLater(HttpStatus status, String detail) {
 		return ResponseEntity.status(status)
 			.header(HttpHeaders.RETRY_AFTER, "1")
 			.body(ProblemDetail.forStatusAndDetail(status, detail));

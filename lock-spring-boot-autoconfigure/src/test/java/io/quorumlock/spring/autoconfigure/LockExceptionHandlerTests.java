@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
@@ -8,8 +9,13 @@ import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
+import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.transaction.FenceTimeoutException;
+import io.quorumlock.spring.transaction.TransactionTimedOutAtFenceException;
 import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -20,6 +26,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.test.web.reactive.server.WebTestClient;
@@ -63,16 +70,47 @@ class LockExceptionHandlerTests {
 			.hasContentType(MediaType.APPLICATION_PROBLEM_JSON));
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "/fence", "/fence-timeout", "/fence-wrapped" })
+	void transactionOfAFormerHolderIsAConflictWhoseSessionOnlyTheLogNames(String path) {
+		this.runner.run((context) -> {
+			try (Warnings warnings = new Warnings(FenceTimeoutHandler.class)) {
+				assertThat(MockMvcTester.from(context).get().uri(path)).hasStatus(409)
+					.hasHeader("Retry-After", "1")
+					.hasContentType(MediaType.APPLICATION_PROBLEM_JSON)
+					.bodyText()
+					.contains("Try again later")
+					.doesNotContain("kill 7");
+				assertThat(warnings.messages()).singleElement().asString().contains("kill 7");
+			}
+		});
+	}
+
+	@Test
+	void lockTimeoutOfTheApplicationIsLeftAlone() {
+		this.runner.run((context) -> assertThat(MockMvcTester.from(context).get().uri("/own")).hasFailed());
+	}
+
+	@Test
+	void needsNoTransactions() {
+		this.runner
+			.withClassLoader(new FilteredClassLoader("org.springframework.dao", "org.springframework.transaction"))
+			.run((context) -> assertThat(context).hasSingleBean(LockExceptionHandler.class)
+				.doesNotHaveBean(FenceTimeoutHandler.class));
+	}
+
 	@Test
 	void applicationThatHandlesTheExceptionItselfComesFirst() {
 		this.runner.withBean(OwnHandler.class)
-			.run((context) -> assertThat(MockMvcTester.from(context).get().uri("/contended")).hasStatus(418));
+			.run((context) -> assertThat(List.of("/contended", "/fence"))
+				.allSatisfy((path) -> assertThat(MockMvcTester.from(context).get().uri(path)).hasStatus(418)));
 	}
 
 	@Test
 	void canBeSwitchedOff() {
 		this.runner.withPropertyValues("lock.problemdetails.enabled=false")
-			.run((context) -> assertThat(MockMvcTester.from(context).get().uri("/contended")).hasFailed());
+			.run((context) -> assertThat(List.of("/contended", "/fence"))
+				.allSatisfy((path) -> assertThat(MockMvcTester.from(context).get().uri(path)).hasFailed()));
 	}
 
 	@Test
@@ -121,6 +159,26 @@ class LockExceptionHandlerTests {
 		@GetMapping("/unavailable")
 		String unavailable() {
 			throw new QuorumUnavailableException(LockName.of("orders"), Duration.ofSeconds(5), 2, List.of());
+		}
+
+		@GetMapping("/fence")
+		String fence() {
+			throw new FenceTimeoutException("kill 7", new SQLException());
+		}
+
+		@GetMapping("/fence-timeout")
+		String fenceTimeout() {
+			throw new TransactionTimedOutAtFenceException("kill 7", new SQLException());
+		}
+
+		@GetMapping("/fence-wrapped")
+		String fenceWrapped() {
+			throw new IllegalStateException(new FenceTimeoutException("kill 7", new SQLException()));
+		}
+
+		@GetMapping("/own")
+		String own() {
+			throw new CannotAcquireLockException("A row of the application is locked");
 		}
 
 		@GetMapping("/mono")

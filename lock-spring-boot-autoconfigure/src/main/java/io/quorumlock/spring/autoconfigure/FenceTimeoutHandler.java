@@ -1,0 +1,53 @@
+package io.quorumlock.spring.autoconfigure;
+
+import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
+import io.quorumlock.spring.transaction.FenceTimeoutException;
+import io.quorumlock.spring.transaction.TransactionTimedOutAtFenceException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.dao.CannotAcquireLockException;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+
+/**
+ * Answers a web request with a problem detail if an open transaction of a former holder
+ * blocks its lock. It is apart from the {@link LockExceptionHandler}, because Spring's
+ * transactions are optional.
+ */
+@ControllerAdvice
+@Order(Ordered.LOWEST_PRECEDENCE)
+@ConditionalOnWebApplication
+@ConditionalOnClass({ ControllerAdvice.class, CannotAcquireLockException.class })
+@ConditionalOnSetting(value = "lock.problemdetails.enabled", missing = true)
+class FenceTimeoutHandler {
+
+	private static final Logger logger = LoggerFactory.getLogger(FenceTimeoutHandler.class);
+
+	@ExceptionHandler
+	ResponseEntity<ProblemDetail> handle(FenceTimeoutException ex) {
+		return blocked(ex);
+	}
+
+	@ExceptionHandler
+	ResponseEntity<ProblemDetail> handle(TransactionTimedOutAtFenceException ex) {
+		return blocked(ex);
+	}
+
+	/**
+	 * Spring does not log a handled exception, whose message names the session to end.
+	 */
+	private static ResponseEntity<ProblemDetail> blocked(RuntimeException ex) {
+		logger.warn("A web request has failed. {}", ex.getMessage());
+		return LockExceptionHandler.retryLater(HttpStatus.CONFLICT,
+				"The resource is still locked by an earlier operation. Try again later.");
+	}
+
+}
