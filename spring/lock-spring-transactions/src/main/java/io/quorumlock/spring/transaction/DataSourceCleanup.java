@@ -16,9 +16,11 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceTable;
 import io.quorumlock.spring.transaction.FenceCleanup.Scheduler;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * The cleanup of the fence tables behind one {@code DataSource}. It takes one step at a
@@ -51,6 +53,8 @@ final class DataSourceCleanup {
 	/** The tables by their schema, which is empty if it is not known. */
 	private final Map<String, TableCleanup> tables = new ConcurrentHashMap<>();
 
+	private final RoutedTableDetector routed;
+
 	/** Held while a step uses its connection. */
 	private final Lock working = new ReentrantLock();
 
@@ -64,10 +68,12 @@ final class DataSourceCleanup {
 		this.ticker = ticker;
 		this.sharedSchema = sharedSchema;
 		this.scheduler = scheduler;
+		this.routed = new RoutedTableDetector(fence);
 	}
 
-	void noteUse(String schema) {
-		if (table(schema).noteUse(this.ticker.nanos())) {
+	void noteUse(FenceTable used) {
+		boolean isNew = this.routed.noteUse(used);
+		if (table(used.schema()).noteUse(this.ticker.nanos()) || isNew) {
 			wake();
 		}
 	}
@@ -130,7 +136,10 @@ final class DataSourceCleanup {
 			if (shared != null || this.tables.isEmpty()) {
 				table((shared != null) ? shared : "");
 			}
-			next(start).filter((table) -> table.nanosUntilDue(start) <= 0).ifPresent((table) -> step(table, shared));
+			TableCleanup due = next(start).filter((table) -> table.nanosUntilDue(start) <= 0).orElse(null);
+			if (due != null || this.routed.isPending()) {
+				step(due, shared);
+			}
 			restNanos = Math.min((this.ticker.nanos() - start) / 4, restNanos);
 		}
 		finally {
@@ -138,12 +147,15 @@ final class DataSourceCleanup {
 		}
 	}
 
-	private void step(TableCleanup table, @Nullable String shared) {
+	private void step(@Nullable TableCleanup table, @Nullable String shared) {
 		try (Connection connection = this.dataSource.getConnection()) {
 			this.working.lock();
 			try {
 				if (this.scheduler.get() != null) {
-					table.step(connection, this.ticker);
+					checkRoutes(connection);
+					if (table != null) {
+						table.step(connection, this.ticker);
+					}
 				}
 			}
 			finally {
@@ -151,9 +163,20 @@ final class DataSourceCleanup {
 			}
 		}
 		catch (SQLException | RuntimeException ex) {
-			if (this.scheduler.get() != null) {
+			if (table != null && this.scheduler.get() != null) {
 				table.failed(ex, shared, this.ticker.nanos());
 			}
+		}
+	}
+
+	private void checkRoutes(Connection connection) {
+		try {
+			this.routed.check(connection);
+		}
+		catch (SQLException | RuntimeException ex) {
+			// The next step tries again
+			LoggerFactory.getLogger(FenceCleanup.class)
+				.debug("Could not find out which fence tables the cleanup reaches", ex);
 		}
 	}
 

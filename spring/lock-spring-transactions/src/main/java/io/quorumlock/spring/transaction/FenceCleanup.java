@@ -64,7 +64,7 @@ public final class FenceCleanup {
 	void noteUse(DataSource bean, List<FenceTable> tables) {
 		DataSourceCleanup cleanup = of(bean);
 		for (FenceTable table : tables) {
-			cleanup.noteUse(table.schema());
+			cleanup.noteUse(table);
 		}
 	}
 

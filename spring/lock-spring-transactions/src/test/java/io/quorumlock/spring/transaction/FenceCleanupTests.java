@@ -7,14 +7,19 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.spring.fake.Warnings;
@@ -31,10 +36,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -284,6 +292,54 @@ class FenceCleanupTests {
 		tenants.choose(tenants.schema("bare"));
 		instance.finish();
 		assertThat(schemas).allSatisfy((each) -> assertThat(tenants.tokens(each)).contains(8L).doesNotContain(7L));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void databasesBehindARouterAreReportedOnce(boolean isAfterTheFirstSweep) throws SQLException {
+		start("postgresql");
+		Map<Object, Object> targets = new HashMap<>();
+		targets.put("same", new DriverManagerDataSource(this.url + "&ApplicationName=same"));
+		for (String name : List.of("a", "b")) {
+			DataSource own = open(PostgresDatabase.create()).dataSource();
+			FencedDatabases.withConnection(own, new Fence("lock_")::createTable);
+			targets.put(name, own);
+		}
+		AtomicReference<String> tenant = new AtomicReference<>();
+		AbstractRoutingDataSource router = new AbstractRoutingDataSource() {
+			@Override
+			protected Object determineCurrentLookupKey() {
+				return tenant.get();
+			}
+		};
+		router.setTargetDataSources(targets);
+		router.setDefaultTargetDataSource(this.pool);
+		router.afterPropertiesSet();
+		// The warnings restore the level when they are closed
+		((Logger) LoggerFactory.getLogger(FenceCleanup.class)).setLevel(Level.INFO);
+		CleaningInstance instance = new CleaningInstance(router, null, this.schema);
+		for (String name : isAfterTheFirstSweep ? List.of("same", "a", "b", "a") : List.of("a", "b")) {
+			tenant.set(name);
+			instance.transact("order", 1);
+			tenant.set(null);
+			instance.finish();
+			assertThat(this.warnings.messages()).as(name).hasSize(name.equals("same") ? 0 : 1);
+		}
+		assertThat(this.warnings.messages().get(0)).contains("public.lock_fence", "tenants", "'raised_at'");
+	}
+
+	@ParameterizedTest
+	@MethodSource("servers")
+	void anotherUrlOfTheSameDatabaseIsNotReported(String database) throws SQLException {
+		start(database);
+		DelegatingDataSource router = new DelegatingDataSource(
+				new DriverManagerDataSource(this.url + "&connectTimeout=360000"));
+		((Logger) LoggerFactory.getLogger(FenceCleanup.class)).setLevel(Level.INFO);
+		CleaningInstance instance = new CleaningInstance(router, this.schema);
+		instance.transact("order", 1);
+		router.setTargetDataSource(this.pool);
+		instance.finish();
+		assertThat(this.warnings.messages()).isEmpty();
 	}
 
 	@ParameterizedTest

@@ -2,6 +2,7 @@ package io.quorumlock.jdbc.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -136,6 +137,18 @@ public final class Fence {
 			}
 			return connection.getCatalog();
 		}
+	}
+
+	/**
+	 * Returns whether a connection finds the very table that another connection has used,
+	 * and not only one with the same name. Leaves no transaction open.
+	 */
+	public boolean reaches(Connection connection, FenceTable table) throws SQLException {
+		List<FenceTable> found = new ArrayList<>();
+		FenceSetupCommits.around(connection,
+				(same) -> Optional.ofNullable(lookup(same).find(table.schema(), "", () -> SETUP_SECONDS).shared())
+					.ifPresent(found::add));
+		return found.stream().anyMatch(table::isSameAs);
 	}
 
 	/** Returns the name of the table in a schema, for messages. */
