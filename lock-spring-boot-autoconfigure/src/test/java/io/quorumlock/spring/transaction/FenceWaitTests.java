@@ -374,6 +374,28 @@ class FenceWaitTests {
 		});
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void anotherThreadSeesWhetherALeaseHasAnOpenTransaction(boolean fails) throws SQLException {
+		start("h2");
+		TransactionFence fence = fence(this.pool, TestTimeouts.LIMIT);
+		List<Boolean> answers = new ArrayList<>();
+		Throwable thrown = catchThrowable(
+				() -> TenantDatabase.locked(LOCK, 7, fenced(new DataSourceTransactionManager(this.pool), fence), () -> {
+					answers.addAll(CompletableFuture.supplyAsync(
+							() -> List.of(fence.hasOpenTransaction(LOCK, 7), fence.hasOpenTransaction(LOCK, 6),
+									fence.hasOpenTransaction(LockName.of("other"), 7)),
+							(task) -> new Thread(task).start())
+						.join());
+					if (fails) {
+						throw new IllegalStateException();
+					}
+				}));
+		assertThat(thrown != null).isEqualTo(fails);
+		assertThat(answers).containsExactly(true, false, false);
+		assertThat(fence.hasOpenTransaction(LOCK, 7)).isFalse();
+	}
+
 	@Test
 	void refusalResumesTheSuspendedTransactionAndTellsOtherListeners() throws SQLException {
 		start("h2");

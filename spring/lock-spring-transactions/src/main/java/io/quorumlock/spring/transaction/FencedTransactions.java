@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 import javax.sql.DataSource;
 
@@ -29,6 +31,14 @@ final class FencedTransactions {
 
 	private final ThreadLocal<Map<FencedTransaction, Map<ConnectionHolder, List<FenceTable>>>> passed = ThreadLocal
 		.withInitial(HashMap::new);
+
+	/** The fence checks of the open transactions of all threads. */
+	private final Set<End> open = ConcurrentHashMap.newKeySet();
+
+	/** Whether an open transaction of any thread has passed with a token of a lock. */
+	boolean isOpen(long token, Predicate<LockName> lock) {
+		return this.open.stream().anyMatch((end) -> end.check.token().value() == token && lock.test(end.check.lock()));
+	}
 
 	/** Whether this very transaction has passed with a lock. */
 	boolean contains(Lease lease, DataSource dataSource, ConnectionHolder transaction) {
@@ -73,13 +83,14 @@ final class FencedTransactions {
 		FencedTransaction check = new FencedTransaction(lease.lock(), lease.fencingToken(), dataSource);
 		this.passed.get().computeIfAbsent(check, (key) -> new HashMap<>()).put(transaction, tables);
 		End end = new End(check, transaction);
+		this.open.add(end);
 		if (outer == null) {
 			TransactionSynchronizationManager.registerSynchronization(end);
 			return;
 		}
 		// Spring would report the end of the innermost transaction instead
-		outer.whenComplete(() -> remove(check, transaction));
-		OpenTransactions.all().forEach((open) -> open.addSavepointListener(end));
+		outer.whenComplete(end::forget);
+		OpenTransactions.all().forEach((each) -> each.addSavepointListener(end));
 	}
 
 	private void remove(FencedTransaction check, ConnectionHolder transaction) {
@@ -109,6 +120,11 @@ final class FencedTransactions {
 			this.transaction = transaction;
 		}
 
+		void forget() {
+			FencedTransactions.this.open.remove(this);
+			remove(this.check, this.transaction);
+		}
+
 		/** Comes first, because other callbacks may begin the next transaction. */
 		@Override
 		public int getOrder() {
@@ -123,18 +139,18 @@ final class FencedTransactions {
 		@Override
 		public void savepointRollback(Object savepoint) {
 			if (!this.laterSavepoints.contains(savepoint)) {
-				remove(this.check, this.transaction);
+				forget();
 			}
 		}
 
 		@Override
 		public void afterCommit() {
-			remove(this.check, this.transaction);
+			forget();
 		}
 
 		@Override
 		public void afterCompletion(int status) {
-			remove(this.check, this.transaction);
+			forget();
 		}
 
 	}

@@ -144,6 +144,18 @@ public final class TransactionFence {
 	}
 
 	/**
+	 * Returns whether a JDBC transaction of this instance has entered with a lease and is
+	 * still open. It then blocks the next holder's transactions, even after the lease has
+	 * ended. Any thread may ask.
+	 * @param lock the lock of the lease, or the same lock with some of its keys
+	 * @param token the value of the lease's fencing token
+	 */
+	public boolean hasOpenTransaction(LockName lock, long token) {
+		return this.fenced.isOpen(token,
+				(entered) -> !Collections.disjoint(this.names.apply(entered), this.names.apply(lock)));
+	}
+
+	/**
 	 * Fences a new transaction with all locks of this thread. It enters in the order of
 	 * their names, so that two transactions cannot deadlock.
 	 * @throws LeaseLostException if a transaction of a later holder has begun
