@@ -284,6 +284,9 @@ class FenceFailureTests {
 			TransactionSynchronizationManager.unbindResource(key);
 			TransactionSynchronizationManager.clear();
 		}
+		if (connection.getNetworkTimeout() != 0) {
+			wrong.add("the network timeout has changed");
+		}
 		return wrong;
 	}
 

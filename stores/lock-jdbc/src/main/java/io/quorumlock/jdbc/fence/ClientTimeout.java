@@ -95,9 +95,7 @@ final class ClientTimeout {
 		finally {
 			NEW.remove(timeout);
 			timeout.end();
-			if (usualMillis >= 0 && !connection.isClosed()) {
-				connection.setNetworkTimeout(Runnable::run, usualMillis);
-			}
+			restore(connection, usualMillis);
 		}
 	}
 
@@ -124,8 +122,9 @@ final class ClientTimeout {
 
 	/** Returns the timeout to restore, or -1 if the connection keeps its own. */
 	private static int limitReads(Connection connection, long millis) throws SQLException {
+		int usual = -1;
 		try {
-			int usual = connection.getNetworkTimeout();
+			usual = connection.getNetworkTimeout();
 			if ((usual != 0 && usual <= millis) || millis > Integer.MAX_VALUE) {
 				return -1;
 			}
@@ -134,6 +133,36 @@ final class ClientTimeout {
 		}
 		catch (SQLFeatureNotSupportedException | UnsupportedOperationException | AbstractMethodError ex) {
 			return -1;
+		}
+		catch (SQLException | RuntimeException ex) {
+			restoreAfter(ex, connection, usual);
+			throw ex;
+		}
+	}
+
+	private static void restore(Connection connection, int millis) throws SQLException {
+		try {
+			if (millis >= 0 && !connection.isClosed()) {
+				connection.setNetworkTimeout(Runnable::run, millis);
+			}
+		}
+		catch (SQLException | RuntimeException | Error ex) {
+			restoreAfter(ex, connection, millis);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Not every pool resets the timeout, which would end the application's statements.
+	 */
+	private static void restoreAfter(Throwable failure, Connection connection, int millis) {
+		try {
+			if (millis >= 0) {
+				connection.setNetworkTimeout(Runnable::run, millis);
+			}
+		}
+		catch (SQLException | RuntimeException also) {
+			failure.addSuppressed(also);
 		}
 	}
 
