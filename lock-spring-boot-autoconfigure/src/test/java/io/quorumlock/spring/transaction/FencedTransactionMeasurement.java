@@ -1,14 +1,8 @@
 package io.quorumlock.spring.transaction;
 
-import java.io.File;
-import java.io.IOException;
-import java.net.URL;
-import java.net.URLClassLoader;
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.Driver;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Properties;
@@ -20,8 +14,8 @@ import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceWaitMode;
 import io.quorumlock.spring.fake.FakeLease;
-import io.quorumlock.spring.versions.VersionJvm;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresServer;
 import io.quorumlock.testkit.junit.Installed;
@@ -36,9 +30,10 @@ import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.transaction.support.TransactionTemplate;
 
 /**
- * Prints the time and the round trips of a fenced transaction with one update, in this
- * version and in 0.5. The versions take turns in one JVM. Each transaction has a new
- * token, and the time for the lock itself is left out.
+ * Prints the time and the round trips of a fenced transaction with one update on a direct
+ * connection, by default and with the server limiting the wait. The two take turns in one
+ * JVM. Each transaction has a new token, and the time for the lock itself is left out. On
+ * MariaDB both do the same, so that its ratio shows the noise.
  */
 @RealTime
 @Installed("mariadbd")
@@ -60,58 +55,39 @@ class FencedTransactionMeasurement {
 		}
 	}
 
-	private static void compare(String what, String url) throws Exception {
-		try (URLClassLoader present = loader(System.getProperty("java.class.path"));
-				URLClassLoader released = loader(VersionJvm.classPath("0.5"))) {
-			List<Runnable> deposits = List.of(deposits(present, url), deposits(released, url));
-			long[][] nanos = new long[2][CALLS];
-			double[] roundTrips = new double[2];
-			for (int call = -CALLS; call < CALLS; call++) {
-				for (int turn = 0; turn < 2; turn++) {
-					int version = Math.floorMod(call + turn, 2);
-					long start = System.nanoTime();
-					deposits.get(version).run();
-					nanos[version][Math.max(call, 0)] = System.nanoTime() - start;
-				}
+	private static void compare(String what, String url) throws SQLException {
+		List<Deposits> deposits = List.of(new Deposits(url, FenceWaitMode.AUTO),
+				new Deposits(url, FenceWaitMode.SERVER));
+		long[][] nanos = new long[2][CALLS];
+		double[] roundTrips = new double[2];
+		for (int call = -CALLS; call < CALLS; call++) {
+			for (int turn = 0; turn < 2; turn++) {
+				int mode = Math.floorMod(call + turn, 2);
+				long start = System.nanoTime();
+				deposits.get(mode).run();
+				nanos[mode][Math.max(call, 0)] = System.nanoTime() - start;
 			}
-			for (int version = 0; version < 2; version++) {
-				Arrays.sort(nanos[version]);
-				LongSupplier counter = (LongSupplier) deposits.get(version);
-				long first = counter.getAsLong();
-				long second = counter.getAsLong();
-				for (int call = 0; call < 100; call++) {
-					deposits.get(version).run();
-				}
-				roundTrips[version] = (counter.getAsLong() - second - (second - first)) / 100.0;
+		}
+		for (int mode = 0; mode < 2; mode++) {
+			Arrays.sort(nanos[mode]);
+			Deposits counter = deposits.get(mode);
+			long first = counter.getAsLong();
+			long second = counter.getAsLong();
+			for (int call = 0; call < 100; call++) {
+				counter.run();
 			}
-			double now = nanos[0][CALLS / 2] / 1e3;
-			double before = nanos[1][CALLS / 2] / 1e3;
-			System.out.printf("FENCED %s: a median of %.0f us and %.1f round trips, against %.0f us and %.1f in 0.5, "
-					+ "a ratio of %.2f%n", what, now, roundTrips[0], before, roundTrips[1], now / before);
+			roundTrips[mode] = (counter.getAsLong() - second - (second - first)) / 100.0;
 		}
-	}
-
-	private static URLClassLoader loader(String classPath) throws IOException {
-		List<URL> entries = new ArrayList<>();
-		for (String entry : classPath.split(File.pathSeparator, -1)) {
-			entries.add(Path.of(entry).toUri().toURL());
-		}
-		return new URLClassLoader(entries.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
-	}
-
-	private static Runnable deposits(ClassLoader version, String url) throws ReflectiveOperationException {
-		ClassLoader own = Thread.currentThread().getContextClassLoader();
-		Thread.currentThread().setContextClassLoader(version);
-		try {
-			return (Runnable) version.loadClass(Deposits.class.getName()).getConstructor(String.class).newInstance(url);
-		}
-		finally {
-			Thread.currentThread().setContextClassLoader(own);
-		}
+		double usual = nanos[0][CALLS / 2] / 1e3;
+		double onServer = nanos[1][CALLS / 2] / 1e3;
+		System.out.printf(
+				"FENCED %s: a median of %.0f us and %.1f round trips, against %.0f us and %.1f with the "
+						+ "mode 'server', a ratio of %.2f%n",
+				what, usual, roundTrips[0], onServer, roundTrips[1], usual / onServer);
 	}
 
 	/** Runs a transaction, and supplies the number of round trips so far. */
-	public static final class Deposits implements Runnable, LongSupplier {
+	private static final class Deposits implements Runnable, LongSupplier {
 
 		private final JdbcTemplate jdbc;
 
@@ -123,12 +99,12 @@ class FencedTransactionMeasurement {
 
 		private long token;
 
-		public Deposits(String url) throws SQLException {
+		Deposits(String url, FenceWaitMode mode) throws SQLException {
 			this.isPostgres = url.startsWith("jdbc:postgresql");
 			Driver driver = this.isPostgres ? new org.postgresql.Driver() : new org.mariadb.jdbc.Driver();
 			Connection connection = driver.connect(url, new Properties());
 			DataSource dataSource = new SingleConnectionDataSource(connection, true);
-			Fence rows = new Fence("lock_");
+			Fence rows = new Fence("lock_", mode);
 			rows.createTable(connection);
 			String schema = rows.schemaOfTable(connection);
 			TransactionFence fence = new TransactionFence(rows, dataSource, (any) -> schema,
