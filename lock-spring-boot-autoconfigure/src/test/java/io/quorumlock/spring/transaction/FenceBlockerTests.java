@@ -139,6 +139,19 @@ class FenceBlockerTests {
 	}
 
 	@Test
+	@Installed("mysqld")
+	void logOfMySqlNamesTheProbableSessionWithoutThePerformanceSchema() throws SQLException {
+		String user = startAsUser("mysql");
+		this.admin.execute("grant process on *.* to " + user);
+		freeze("account");
+		CompletableFuture<Void> next = call("account", 3, TestTimeouts.LIMIT, 1);
+		String warning = warning();
+		assertThat(warning).contains("probably session");
+		assertThat(endings(warning)).hasSize(1).allSatisfy(this.admin::execute);
+		next.join();
+	}
+
+	@Test
 	@Installed("pgbouncer")
 	void logNamesTheProbableSessionBehindPgBouncer() throws SQLException {
 		PostgresDatabase database = open(PostgresDatabase.create());

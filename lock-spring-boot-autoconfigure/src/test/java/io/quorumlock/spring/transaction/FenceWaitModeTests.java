@@ -44,6 +44,7 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DelegatingDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
+import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -142,15 +143,16 @@ class FenceWaitModeTests {
 	/** A load balancer does not show in the process id, so the first wait reveals it. */
 	@Tag("slow")
 	@ParameterizedTest
-	@CsvSource({ "true, refused", "true, ignored", "false, refused" })
-	void waitEndsIfCancelRequestsAreLost(boolean isRdsProxy, String cancel) throws SQLException {
+	@CsvSource({ "true, refused, false", "true, ignored, false", "true, refused, true", "false, refused, false" })
+	void waitEndsIfCancelRequestsAreLost(boolean isRdsProxy, String cancel, boolean isRunning) throws SQLException {
 		startPostgres();
 		int port = URI.create(this.url.substring("jdbc:".length())).getPort();
 		FaultProxy proxy = open(FaultProxy.start(port));
 		this.pool.setJdbcUrl(this.url.replaceFirst(":\\d+/", ":" + proxy.port() + "/")
 				+ "&options=-c%20client_connection_check_interval=100");
 		this.reportedUrl = isRdsProxy ? "jdbc:postgresql://" + RDS_PROXY + "/shop" : null;
-		TransactionTemplate transactions = transactions(fence(FenceWaitMode.AUTO, Duration.ofSeconds(1)));
+		TransactionFence fence = fence(FenceWaitMode.AUTO, Duration.ofSeconds(1));
+		TransactionTemplate transactions = transactions(fence);
 		this.pool.getConnection().close();
 		// The open connection stays, but a cancel request needs a new one
 		FaultProxy nowhere = open(FaultProxy.start(port));
@@ -164,9 +166,19 @@ class FenceWaitModeTests {
 		Connection frozen = connect();
 		frozen.setAutoCommit(false);
 		new Fence("lock_").enter(frozen, Fence.State.NEW, "account", 1, 0);
-		assertThatExceptionOfType(CannotAcquireLockException.class)
-			.isThrownBy(() -> TenantDatabase.locked(LOCK, 2, transactions, new FenceWaitTests.Accounts()::mustNotRun))
-			.withMessageContaining("lock.fence-wait-time");
+		if (isRunning) {
+			// Spring cannot roll back on a closed connection
+			assertThatExceptionOfType(TransactionSystemException.class)
+				.isThrownBy(
+						() -> transactions.executeWithoutResult((status) -> fence.join(TenantDatabase.lease(LOCK, 2))))
+				.matches((ex) -> ex.getApplicationException() instanceof CannotAcquireLockException);
+		}
+		else {
+			assertThatExceptionOfType(CannotAcquireLockException.class)
+				.isThrownBy(
+						() -> TenantDatabase.locked(LOCK, 2, transactions, new FenceWaitTests.Accounts()::mustNotRun))
+				.withMessageContaining("lock.fence-wait-time");
+		}
 		assertThat(hasPinned()).isFalse();
 		assertThat(this.pool.getHikariPoolMXBean().getActiveConnections()).isZero();
 		Await.until("the server has noticed the closed connection", () -> this.admin
