@@ -41,17 +41,21 @@
  * <li>Behind a lazy proxy, the method may get the exception from its first statement.
  * <li>If the lock was taken within a running transaction, that transaction cannot commit,
  * even if you catch the exception or the locked method has {@code REQUIRES_NEW}.
- * <li>On PostgreSQL, the exception names the blocking session. If the pool had no spare
- * connection or the wait was shorter than five seconds, it lists each session that may be
- * the cause, or none if the transaction already had another lock.
- * <li>A web request that does not handle the exception ends with status 500.
+ * <li>The warning and the exception name the blocking session, and the statement that
+ * ends it. On MySQL and MariaDB, that takes the privilege {@code process}. If the pool
+ * had no spare connection or the wait was shorter than five seconds, the exception lists
+ * each session that may be the cause. On PostgreSQL, it then lists none if the
+ * transaction already had another lock.
+ * <li>A web request that does not handle the exception ends with status 409.
  * <li>A shorter timeout of the transaction or the database ends the wait earlier. By
  * default, MySQL and MariaDB wait for a row for 50 seconds, and H2 for two.
- * <li>On PostgreSQL, the server enforces the limit, so it also holds behind a pooler. The
- * library lowers {@code lock_timeout} and {@code statement_timeout} for its own
- * statement, and restores them in the same round trip. On MySQL and MariaDB, the client
- * cancels the statement through a new connection. If a proxy loses that request,
- * {@code innodb_lock_wait_timeout} ends the wait.
+ * <li>On PostgreSQL, {@code lock.jdbc.fence-wait-mode} chooses whether the server or the
+ * client enforces the limit. On MySQL and MariaDB, the client cancels the statement
+ * through a new connection. If a proxy loses that request,
+ * {@code innodb_lock_wait_timeout} ends the wait at the latest.
+ * <li>If the client has to close the connection because its cancel request was lost, a
+ * transaction that was already running cannot be rolled back. Spring then throws the
+ * failure of that rollback instead, and the server rolls the transaction back.
  * </ul>
  *
  * <h2>Proxies and routers</h2>
