@@ -135,12 +135,11 @@ public final class FenceBlockerFinder {
 		return switch (this.dialect) {
 			case POSTGRESQL -> "While a call waits, 'select pg_blocking_pids(pid) from pg_stat_activity' shows the "
 					+ "blocking session, and 'select pg_terminate_backend(<pid>)' ends it";
-			case MYSQL, MARIADB ->
-				"While a call waits, an administrator gets the statement that ends the blocking session "
-						+ "with \"select sql_kill_blocking_connection from sys.innodb_lock_waits where locked_table like '"
-						+ mentionsTable() + "'\". The library can name that session if its user has "
-						+ "the privilege 'process'"
-						+ ((this.dialect == Dialect.MYSQL) ? " and may read 'performance_schema.data_lock_waits'" : "");
+			case MYSQL, MARIADB -> "While a call waits, an administrator gets the statement that ends the blocking "
+					+ "session with \"select sql_kill_blocking_connection from sys.innodb_lock_waits where "
+					+ "locked_table like '" + mentionsTable() + "'\". The library can name that session if its user "
+					+ "has the privilege 'process'"
+					+ ((this.dialect == Dialect.MYSQL) ? " and may read 'performance_schema.data_lock_waits'" : "");
 			case H2 -> null;
 		};
 	}

@@ -24,7 +24,8 @@ final class FenceLookup {
 	private static final String POSTGRESQL = "select current_database(), current_schema(), current_user, "
 			+ "cast(extract(epoch from pg_postmaster_start_time()) as text), n.nspname, pg_table_is_visible(c.oid), "
 			+ "n.nspname = cast(? as name), " + mayUse("current_user") + ", " + mayUse("session_user")
-			+ ", pg_backend_pid() from (select 1) one left join (pg_class c join pg_namespace n on n.oid = c.relnamespace) "
+			+ ", pg_backend_pid() from (select 1) one "
+			+ "left join (pg_class c join pg_namespace n on n.oid = c.relnamespace) "
 			+ "on c.relname = cast(? as name) and (n.nspname = cast(? as name) or pg_table_is_visible(c.oid))";
 
 	private static final String MARIADB = "select database(), current_user(), concat(@@hostname, ' ', @@port), "
