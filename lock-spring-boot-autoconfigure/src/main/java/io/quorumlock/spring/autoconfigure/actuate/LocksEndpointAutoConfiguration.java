@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure.actuate;
 
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.spring.actuate.BlockingTransactions;
 import io.quorumlock.spring.actuate.LocksEndpoint;
 import io.quorumlock.spring.actuate.LocksEndpointWebExtension;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -8,7 +9,9 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.lock.advice.LockInspection;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
+import io.quorumlock.spring.transaction.TransactionFence;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
@@ -40,14 +43,22 @@ public final class LocksEndpointAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	LocksEndpoint locksEndpoint(QuorumLockManager lockManager, LockProperties properties, LockSettings settings,
-			AnnotatedMethodScanner scanner, ObjectProvider<EndpointAccessResolver> access) {
+			AnnotatedMethodScanner scanner, ObjectProvider<EndpointAccessResolver> access, BeanFactory beans) {
 		EndpointAccessResolver resolver = access.getIfAvailable();
 		if (resolver != null && resolver.accessFor(ID, Access.READ_ONLY) == Access.UNRESTRICTED) {
 			lockManager.engine().monitor().acceptForcedReleases();
 		}
 		ConfiguredTimeResolver times = new ConfiguredTimeResolver(settings::timesOfLock, properties);
 		LockInspection inspection = scanner.inspection(LockInspection.class);
-		return new LocksEndpoint(lockManager.engine(), () -> times.of(inspection.times()));
+		return new LocksEndpoint(lockManager.engine(), () -> times.of(inspection.times()), transactions(beans));
+	}
+
+	/** Asks for the beans by name, because their classes need optional libraries. */
+	private static BlockingTransactions transactions(BeanFactory beans) {
+		String jdbc = "lockTransactionFence";
+		return new BlockingTransactions(beans.containsBean(jdbc)
+				? (lock, token) -> beans.getBean(jdbc, TransactionFence.class).hasOpenTransaction(lock, token) : null,
+				beans.containsBean("lockMongoTransactionFence"));
 	}
 
 	@Bean

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -14,6 +16,7 @@ import java.util.stream.Stream;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
+import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
@@ -45,11 +48,14 @@ import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.context.annotation.Configurations;
 import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.util.ClassUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -163,6 +169,41 @@ class CommandsThroughAnyInstanceTests {
 		assertThat(post(b, "leadership/steps-down", "action", "stepDown")).startsWith("202");
 	}
 
+	@Tag("gate")
+	@Test
+	void answerToAForcedReleaseSaysThatAnOpenTransactionStillBlocksTheLock() throws Exception {
+		use("H2");
+		ConfigurableApplicationContext a = start("a", "unrestricted");
+		ConfigurableApplicationContext b = start("b", "unrestricted");
+		try (Lease plain = a.getBean(LockManager.class).acquire(LeaseRequest.of("plain"))) {
+			assertThat(post(a, "locks/plain", "token", plain.fencingToken().value())).startsWith("200")
+				.doesNotContain("transaction");
+		}
+		whileHanging(a, (token) -> assertThat(post(a, "locks/hanging", "token", token)).startsWith("200")
+			.contains("The holder's transaction is still open, and blocks the lock"));
+		whileHanging(a, (token) -> {
+			assertThat(Requests.get(b, "/actuator/lockconsole").join().body())
+				.contains("the transaction still blocks the lock");
+			assertThat(post(b, "locks/hanging", "token", token)).startsWith("202")
+				.contains("If the holder has an open transaction, that transaction still blocks the lock");
+		});
+	}
+
+	private static void whileHanging(ApplicationContext holder, LongConsumer operator) {
+		CompletableFuture<Long> token = new CompletableFuture<>();
+		CompletableFuture<Void> end = new CompletableFuture<>();
+		CompletableFuture<Void> call = CompletableFuture.runAsync(() -> holder.getBean(Work.class).hang(token, end),
+				(task) -> new Thread(task).start());
+		try {
+			CompletableFuture.anyOf(token, call).join();
+			operator.accept(token.join());
+		}
+		finally {
+			end.complete(null);
+			call.exceptionally((lost) -> null).join();
+		}
+	}
+
 	private void use(String product) {
 		if (product.equals("Redis")) {
 			this.store = List.of("--lock.nodes=" + keep(RedisQuorum.shared(3)).nodes());
@@ -207,7 +248,8 @@ class CommandsThroughAnyInstanceTests {
 		return keep(new SpringApplicationBuilder(WebServer.class, Work.class)
 			.sources(Configurations.getClasses(AutoConfigurations.of(ours),
 					AutoConfigurations.of(AopAutoConfiguration.class, TaskSchedulingAutoConfiguration.class,
-							DataSourceAutoConfiguration.class)))
+							DataSourceAutoConfiguration.class, DataSourceTransactionManagerAutoConfiguration.class,
+							TransactionAutoConfiguration.class)))
 			.initializers(new Unhurried(),
 					(GenericApplicationContext context) -> context.registerBean(Runnable.class,
 							() -> () -> this.runs.add(instance)))
@@ -246,6 +288,13 @@ class CommandsThroughAnyInstanceTests {
 		@LeaderOnly("jobs")
 		public void report() {
 			this.report.run();
+		}
+
+		@DistributedLock("hanging")
+		@Transactional
+		public void hang(CompletableFuture<Long> token, CompletableFuture<Void> end) {
+			token.complete(Lease.current().fencingToken().value());
+			end.join();
 		}
 
 		@LeaderOnly("steps-down")

@@ -26,17 +26,20 @@ public record ForcedRelease(String result, String message) {
 
 	static final String NO_ANSWER = "NO_ANSWER";
 
-	/** Describes the outcome of a request to another instance. */
-	static ForcedRelease of(ForcedReleaseReport report) {
+	/**
+	 * Describes the outcome of a request to another instance.
+	 * @param caveat continues the message if the request is on its way
+	 */
+	static ForcedRelease of(ForcedReleaseReport report, String caveat) {
 		String instance = "Instance " + report.holder();
 		return switch (report.delivery()) {
 			case SAVED ->
 				new ForcedRelease(ASKED, instance + " was asked to release it. If that instance is running and "
-						+ "still works under the lock, it does so within 15 seconds");
+						+ "still works under the lock, it does so within 15 seconds" + caveat);
 			case UNAVAILABLE -> new ForcedRelease(NO_ANSWER, CommandOutcome.STORE_UNAVAILABLE);
 			case SENT ->
 				new ForcedRelease(ASKED, instance + " was asked to release it. If the lock is still held under "
-						+ "that token in a moment, send the request to that instance");
+						+ "that token in a moment, send the request to that instance" + caveat);
 			case UNCONFIRMED -> noAnswer();
 			case NOT_ACCEPTED -> new ForcedRelease(UNREACHABLE, "Not done: instance " + report.holder()
 					+ " holds the lock, but accepts no forced release. That needs " + CommandOutcome.access("locks"));

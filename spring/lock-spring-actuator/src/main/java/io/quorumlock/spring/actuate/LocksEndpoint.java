@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
@@ -48,7 +49,11 @@ public class LocksEndpoint {
 
 	private final Supplier<Map<String, Map<String, Map<String, ConfiguredTime>>>> methods;
 
-	public LocksEndpoint(LockEngine engine, Supplier<Map<String, Map<String, Map<String, ConfiguredTime>>>> methods) {
+	private final BlockingTransactions transactions;
+
+	public LocksEndpoint(LockEngine engine, Supplier<Map<String, Map<String, Map<String, ConfiguredTime>>>> methods,
+			BlockingTransactions transactions) {
+		this.transactions = transactions;
 		this.engine = engine;
 		this.methods = methods;
 	}
@@ -126,19 +131,32 @@ public class LocksEndpoint {
 	}
 
 	private ForcedRelease forceRelease(LockName lock, FencingToken token) throws InterruptedException {
+		List<Long> tokens = tokensOfHolders(lock, token);
 		Boolean done = EndpointWait.await(this.engine.monitor().forceRelease(lock, token));
 		if (Boolean.TRUE.equals(done)) {
-			return new ForcedRelease(ForcedRelease.DONE, "Taken away from its holder");
+			return new ForcedRelease(ForcedRelease.DONE,
+					"Taken away from its holder" + this.transactions.afterRelease(lock, tokens));
 		}
 		Optional<ForcedReleaseReport> asked = (done != null)
 				? EndpointWait.await(this.engine.monitor().requestForcedRelease(lock, token)) : null;
 		if (asked == null) {
 			return ForcedRelease.noAnswer();
 		}
-		return asked.map(ForcedRelease::of)
+		return asked.map((report) -> ForcedRelease.of(report, this.transactions.afterRequest()))
 			.orElseGet(() -> new ForcedRelease(ForcedRelease.NOT_HELD,
 					"According to the store, no instance holds " + lock + " under token " + token.value()
 							+ ". Use the token that this endpoint reports for the lock"));
+	}
+
+	/** After a hand-off, the present caller has a higher token than the store reports. */
+	private List<Long> tokensOfHolders(LockName lock, FencingToken named) {
+		Stream<FencingToken> present = this.engine.monitor()
+			.locks()
+			.stream()
+			.filter((status) -> status.lock().covers(lock))
+			.flatMap((status) -> Stream.ofNullable(status.holding()))
+			.map(Holding::token);
+		return Stream.concat(Stream.of(named), present).map(FencingToken::value).toList();
 	}
 
 	private static LockName lockName(String name, @Nullable String key, @Nullable LockScope scope) {
