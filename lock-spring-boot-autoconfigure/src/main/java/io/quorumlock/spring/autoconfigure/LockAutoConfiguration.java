@@ -50,7 +50,7 @@ import org.springframework.core.env.Environment;
 		AnnotatedMethodConfiguration.class, ListenerConfiguration.KafkaConfiguration.class,
 		ListenerConfiguration.RabbitConfiguration.class, ListenerConfiguration.JmsConfiguration.class,
 		TransactionConfiguration.class, ObserveConfiguration.class, AuditMetricsConfiguration.class,
-		PropertyChecks.class, LockExceptionHandler.class, FenceTimeoutHandler.class })
+		PropertyChecks.class, LockExceptionHandler.class, TransactionalLockExceptionHandler.class })
 @ImportRuntimeHints(ListenerRuntimeHints.class)
 public final class LockAutoConfiguration {
 

@@ -6,6 +6,7 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -25,6 +26,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 @Order(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnWebApplication
 @ConditionalOnClass(ControllerAdvice.class)
+@ConditionalOnMissingClass("org.springframework.dao.CannotAcquireLockException")
 @ConditionalOnSetting(value = "lock.problemdetails.enabled", missing = true)
 class LockExceptionHandler {
 

@@ -74,7 +74,7 @@ class LockExceptionHandlerTests {
 	@ValueSource(strings = { "/fence", "/fence-timeout", "/fence-wrapped" })
 	void transactionOfAFormerHolderIsAConflictWhoseSessionOnlyTheLogNames(String path) {
 		this.runner.run((context) -> {
-			try (Warnings warnings = new Warnings(FenceTimeoutHandler.class)) {
+			try (Warnings warnings = new Warnings(TransactionalLockExceptionHandler.class)) {
 				assertThat(MockMvcTester.from(context).get().uri(path)).hasStatus(409)
 					.hasHeader("Retry-After", "1")
 					.hasContentType(MediaType.APPLICATION_PROBLEM_JSON)
@@ -96,7 +96,7 @@ class LockExceptionHandlerTests {
 		this.runner
 			.withClassLoader(new FilteredClassLoader("org.springframework.dao", "org.springframework.transaction"))
 			.run((context) -> assertThat(context).hasSingleBean(LockExceptionHandler.class)
-				.doesNotHaveBean(FenceTimeoutHandler.class));
+				.doesNotHaveBean(TransactionalLockExceptionHandler.class));
 	}
 
 	@Test

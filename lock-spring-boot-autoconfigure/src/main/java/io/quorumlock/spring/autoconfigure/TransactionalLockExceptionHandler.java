@@ -18,18 +18,18 @@ import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 
 /**
- * Answers a web request with a problem detail if an open transaction of a former holder
- * blocks its lock. It is apart from the {@link LockExceptionHandler}, because Spring's
- * transactions are optional.
+ * Takes the place of the {@link LockExceptionHandler} if Spring's transactions are
+ * present. It also answers with a problem detail if an open transaction of a former
+ * holder blocks a lock.
  */
 @ControllerAdvice
 @Order(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnWebApplication
 @ConditionalOnClass({ ControllerAdvice.class, CannotAcquireLockException.class })
 @ConditionalOnSetting(value = "lock.problemdetails.enabled", missing = true)
-class FenceTimeoutHandler {
+class TransactionalLockExceptionHandler extends LockExceptionHandler {
 
-	private static final Logger logger = LoggerFactory.getLogger(FenceTimeoutHandler.class);
+	private static final Logger logger = LoggerFactory.getLogger(TransactionalLockExceptionHandler.class);
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> handle(FenceTimeoutException ex) {
@@ -46,7 +46,7 @@ class FenceTimeoutHandler {
 	 */
 	private static ResponseEntity<ProblemDetail> blocked(RuntimeException ex) {
 		logger.warn("A web request has failed. {}", ex.getMessage());
-		return LockExceptionHandler.retryLater(HttpStatus.CONFLICT,
+		return retryLater(HttpStatus.CONFLICT,
 				"The resource is still locked by an earlier operation. Try again later.");
 	}
 
