@@ -48,6 +48,7 @@ public final class CommandRouter {
 
 	private final @Nullable MailboxPoller poller;
 
+	/** Creates a router that accepts no commands yet. */
 	public CommandRouter(VotingNodes nodes, LeaseGroups groups, Entropy entropy) {
 		this.nodes = nodes;
 		this.entropy = entropy;
@@ -61,6 +62,7 @@ public final class CommandRouter {
 		return this.mailbox != null && this.mailbox.isPolled();
 	}
 
+	/** Returns the mailbox, or {@code null} if the store has none. */
 	public @Nullable Mailbox mailbox() {
 		return this.mailbox;
 	}

@@ -71,6 +71,7 @@ public final class MailboxPoller {
 		this.writer = new NoticeWriter(mailbox, thread);
 	}
 
+	/** Returns the writer of this instance's notice. */
 	public NoticeWriter writer() {
 		return this.writer;
 	}
