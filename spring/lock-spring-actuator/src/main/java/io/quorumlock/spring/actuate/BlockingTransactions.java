@@ -19,8 +19,8 @@ public record BlockingTransactions(@Nullable BiPredicate<LockName, Long> jdbc, b
 
 	private static final String REMEDY = " until it ends. The log of an instance that waits for it says how to end it";
 
-	private static final String POSSIBLE = ". If the holder has an open transaction, that transaction still blocks the lock"
-			+ REMEDY;
+	private static final String POSSIBLE = ". If the holder has an open transaction, "
+			+ "that transaction still blocks the lock" + REMEDY;
 
 	/**
 	 * Returns what to add to the answer if this instance has released a lock.

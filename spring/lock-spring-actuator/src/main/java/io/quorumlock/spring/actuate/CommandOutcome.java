@@ -23,7 +23,7 @@ public record CommandOutcome(String result, String message) {
 
 	static final String UNREACHABLE = "UNREACHABLE";
 
-	static final String STORE_UNAVAILABLE = "Not done: the store is unavailable. Send the command again when it is back";
+	static final String STORE_UNAVAILABLE = "Not done: the store is unavailable. Send the command again later";
 
 	/**
 	 * Describes the result of a command for a leader.

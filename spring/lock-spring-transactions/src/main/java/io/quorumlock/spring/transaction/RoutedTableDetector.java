@@ -2,6 +2,7 @@ package io.quorumlock.spring.transaction;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -51,7 +52,7 @@ final class RoutedTableDetector {
 	void check(Connection connection) throws SQLException {
 		this.reached.add(String.valueOf(connection.getMetaData().getURL()));
 		this.unchecked.keySet().removeAll(this.reached);
-		for (FenceTable table : this.unchecked.values()) {
+		for (FenceTable table : List.copyOf(this.unchecked.values())) {
 			if (this.hasLogged) {
 				return;
 			}

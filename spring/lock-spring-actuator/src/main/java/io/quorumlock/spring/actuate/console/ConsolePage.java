@@ -305,10 +305,10 @@ final class ConsolePage {
 				This does not stop %3$s on %2$s. Another caller can get the lock at once, so that both run at the \
 				same time and may overwrite each other's data. You cannot undo this.
 
-				If that code has an open transaction that is fenced, the transaction still blocks the lock until it ends.
+				If that code is in a fenced transaction, the transaction still blocks the lock until it ends.
 
-				Continue only if %2$s hangs while it holds the lock."""
-			.formatted(name, instance, shared ? "the readers that share the lock" : "the code that holds the lock");
+				Continue only if %2$s hangs while it holds the lock.""".formatted(name, instance,
+				shared ? "the readers that share the lock" : "the code that holds the lock");
 		return Html.button(shared ? "Take away from " + Html.name(instance) : "Take away", name,
 				this.links.release() + "/" + lock.name(), question, "class=\"danger\" data-arg-token=\""
 						+ holder.token() + "\" data-arg-scope=\"" + lock.scope() + '"' + key);
