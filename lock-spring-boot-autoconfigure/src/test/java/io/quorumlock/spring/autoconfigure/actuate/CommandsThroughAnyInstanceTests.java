@@ -30,6 +30,7 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.RedisQuorum;
+import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.AfterEach;
@@ -202,6 +203,16 @@ class CommandsThroughAnyInstanceTests {
 			end.complete(null);
 			call.exceptionally((lost) -> null).join();
 		}
+	}
+
+	@Tag("gate")
+	@Test
+	void commandIsRefusedIfRedisForbidsMessages() throws Exception {
+		RedisServer redis = keep(RedisServer.start("--user", "mute", "on", ">secret", "~*", "+@all", "resetchannels"));
+		this.store = List.of("--lock.nodes=redis://mute:secret@127.0.0.1:" + redis.port(), "--lock.restart-guard=0");
+		Await.until("a leads", role(start("a", "unrestricted"), "steps-down")::isLeader);
+		assertThat(post(start("b", "unrestricted"), "leadership/steps-down", "action", "stepDown")).startsWith("409")
+			.contains("cannot reach the leader a");
 	}
 
 	private void use(String product) {

@@ -47,9 +47,10 @@ public record CommandOutcome(String result, String message) {
 					+ ". The command may still take effect, so check again in 15 seconds");
 			case NOT_ACCEPTED -> new CommandOutcome(UNREACHABLE,
 					"Not done: " + leader + " does not accept the command. That instance needs " + access(endpoint));
-			case UNREACHABLE -> new CommandOutcome(UNREACHABLE, "Not done: the command cannot reach " + leader
-					+ ", which may run an older version of the library. Send the command to that instance, which needs "
-					+ access(endpoint));
+			case UNREACHABLE -> new CommandOutcome(UNREACHABLE,
+					"Not done: the command cannot reach " + leader
+							+ ". It may run an older version, or the store may refuse messages. "
+							+ "Send the command to that instance, which needs " + access(endpoint));
 		};
 	}
 

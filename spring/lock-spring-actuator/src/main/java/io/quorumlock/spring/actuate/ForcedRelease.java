@@ -45,8 +45,8 @@ public record ForcedRelease(String result, String message) {
 					+ " holds the lock, but accepts no forced release. That needs " + CommandOutcome.access("locks"));
 			case UNREACHABLE -> new ForcedRelease(UNREACHABLE,
 					"Not done: the request cannot reach instance " + report.holder()
-							+ ", which may run an older version of the library, or belong to another "
-							+ "application. Send the request to that instance");
+							+ ". It may run an older version or belong to another application, or the store may refuse "
+							+ "messages. Send the request to that instance");
 		};
 	}
 

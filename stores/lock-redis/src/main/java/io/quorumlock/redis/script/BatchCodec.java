@@ -218,7 +218,7 @@ public final class BatchCodec {
 				case "A" -> (fields.length == 2) ? new Answer.Ahead(number(fields[1])) : null;
 				case "Q" -> (fields.length == 2) ? new Answer.Quarantined(number(fields[1])) : null;
 				case "T" -> new Answer.Taken(number(fields[1]), number(fields[2]), number(fields[3]), fields[4]);
-				case "Y" -> readYielded(text.split(" ", 7));
+				case "Y" -> text.contains("\nT ") ? readYielded(text) : null;
 				case "M" -> new Answer.Saved(new SavedValue(number(fields[1]), number(fields[2]), fields[4]),
 						number(fields[3]));
 				case "L" -> readHeld(text);
@@ -235,9 +235,12 @@ public final class BatchCodec {
 		}
 	}
 
-	private static @Nullable Answer readYielded(String[] fields) {
-		return fields[2].equals("T")
-				? new Answer.Taken(number(fields[3]), number(fields[4]), number(fields[5]), fields[6], fields[1])
+	/** Reads a line with the successor, which is followed by a {@code T} answer. */
+	private static @Nullable Answer readYielded(String text) {
+		int end = text.indexOf("\nT ");
+		return (readAnswer(text.substring(end + 1)) instanceof Answer.Taken taken)
+				? new Answer.Taken(taken.remainingMillis(), taken.token(), taken.highestToken(), taken.holder(),
+						text.substring("Y ".length(), end))
 				: null;
 	}
 

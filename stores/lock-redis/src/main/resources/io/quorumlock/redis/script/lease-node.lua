@@ -32,7 +32,8 @@
 --                           that a session has expired, which is news to its instance if the clock was stepped
 --
 -- Answers: O ok, G gone, + granted, N no session, T taken, F free, S stale, A ahead, Q quarantined, V voting status,
--- R status and view, Y a successor and then T, L names that are held, X not the owner, M a saved value, E failed without effect.
+-- R status and view, L names that are held, X not the owner, M a saved value, E failed without effect,
+-- Y yielded: the successor, and T on a second line.
 --
 -- The rules are those of NodeRules in Java, with the same names in the same order; both answer random operations alike.
 -- LeaseScript replaces each line that begins with '-- include' by the file that it names.
@@ -623,7 +624,7 @@ local function rare_operations()
 		local record = known(name)
 		local answer = taken(record)
 		if answer and record.successor ~= '' then
-			return 'Y ' .. record.successor .. ' ' .. answer
+			return 'Y ' .. record.successor .. '\n' .. answer
 		end
 		return answer or quarantined() or 'F ' .. text(fence_of(record))
 	end
