@@ -241,6 +241,21 @@ public abstract class YieldContract extends RestartGuardContract {
 	}
 
 	@Test
+	void queryNamesTheSuccessorUntilItHasTakenOver() {
+		openAll();
+		acquire(ANN, 1, "n", 5);
+		assertThat(successor()).isNull();
+		leaveToBob();
+		assertThat(successor()).isEqualTo("host-of-bob");
+		acquire(BOB, 1, "n", 6);
+		assertThat(successor()).isNull();
+	}
+
+	private String successor() {
+		return ((Answer.Taken) one(new Operation.QueryOwner("n"))).successor();
+	}
+
+	@Test
 	void announcementIsOkAlsoIfNobodyListens() {
 		assertThat(run(new Operation.Announce("nobody", "text"), new Operation.Announce("", "")))
 			.containsExactly(new Answer.Ok(), new Answer.Ok());
