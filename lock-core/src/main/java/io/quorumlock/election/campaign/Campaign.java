@@ -147,10 +147,13 @@ final class Campaign {
 	 * Continues after a term, once the listeners have handled its end: cools down,
 	 * returns to standby, or ends the campaign if it is stopping.
 	 */
-	void campaignAgain(Duration cooldown) {
-		if (this.hasGivenUp && this.channel.board.isAnybodyPolling()) {
-			this.acquirer.leaveToOthers(cooldown);
+	void campaignAgain(Duration configured, Duration reservation) {
+		boolean leavesToOthers = this.hasGivenUp && this.channel.board.isAnybodyPolling();
+		if (leavesToOthers) {
+			this.acquirer.leaveToOthers(configured, reservation);
 		}
+		// Leaving the role to others covers the reservation, and can end with it
+		Duration cooldown = leavesToOthers ? configured : configured.plus(reservation);
 		if (this.stopping) {
 			this.transitions.to(LeadershipState.STANDBY, 0, "stopped", this.context.events().now());
 			end();

@@ -68,7 +68,7 @@ record LeadershipCommandHandler(Campaign campaign) {
 				return this.campaign.leaders.leader()
 					.map((leader) -> runs.send(this.campaign.context.role(), leader, job)
 						.thenApply((delivery) -> CommandReport.forwarded(leader.instanceId(), delivery)))
-					.orElseGet(() -> report(CommandResult.NO_LEADER));
+					.orElseGet(this::noLeader);
 			});
 	}
 
@@ -83,7 +83,7 @@ record LeadershipCommandHandler(Campaign campaign) {
 			@Nullable Duration cooldown, @Nullable Duration drainTimeout) {
 		HolderOrWaiter leader = leader();
 		if (leader == null) {
-			return report(CommandResult.NO_LEADER);
+			return noLeader();
 		}
 		if (expected != null && expected != leader.token()) {
 			return report(CommandResult.WRONG_TERM);
@@ -103,6 +103,11 @@ record LeadershipCommandHandler(Campaign campaign) {
 		}
 		return this.campaign.channel.send(leader.instanceId(), request)
 			.thenApply((delivery) -> CommandReport.forwarded(leader.instanceId(), delivery));
+	}
+
+	private CompletionStage<CommandReport> noLeader() {
+		return CompletableFuture.completedStage(new CommandReport(CommandResult.NO_LEADER, null,
+				this.campaign.leaders.isQuorumReached() ? null : Delivery.UNAVAILABLE));
 	}
 
 	// This instance's own term comes first. If the store has lost its highest tokens, a

@@ -76,6 +76,9 @@ final class RoleAcquirer {
 	/** The term that this instance has given up, while it lets others go first, or 0. */
 	private long givenUpTerm;
 
+	/** Until when that term's successor alone may take the role, by the ticker. */
+	private long reservedUntil;
+
 	/** The timer of the next query or attempt. There is never more than one. */
 	private Timers.@Nullable Timer next;
 
@@ -187,15 +190,17 @@ final class RoleAcquirer {
 	 * one of them has led. Without messages, they need up to one retry interval, and half
 	 * an interval more allows for a slow attempt.
 	 */
-	void leaveToOthers(Duration cooldown) {
+	void leaveToOthers(Duration cooldown, Duration reservation) {
+		this.reservedUntil = this.context.nanos() + reservation.toNanos();
 		long givenUp = this.leaders.lastTerm();
 		this.givenUpTerm = givenUp;
-		this.context.schedule(cooldown.plus(retryInterval().multipliedBy(3).dividedBy(2)).toNanos(), () -> {
-			if (this.givenUpTerm == givenUp && leavesToOthers()) {
-				stopLeavingToOthers();
-				queryLeader();
-			}
-		});
+		this.context.schedule(cooldown.plus(reservation).plus(retryInterval().multipliedBy(3).dividedBy(2)).toNanos(),
+				() -> {
+					if (this.givenUpTerm == givenUp && leavesToOthers()) {
+						stopLeavingToOthers();
+						queryLeader();
+					}
+				});
 	}
 
 	void stopLeavingToOthers() {
@@ -249,6 +254,10 @@ final class RoleAcquirer {
 
 	private void leaderReported(OwnerReport report) {
 		this.leaders.saw(report);
+		if (report.quorum() && report.remaining().isZero() && this.reservedUntil - this.context.nanos() > 0) {
+			// The successor has led and left again between two queries
+			stopLeavingToOthers();
+		}
 		// A leader that has stepped down may let its lease expire
 		this.expiry.saw(report, mayTry() && this.leaders.vacancy() != GrantCause.HANDOFF);
 		if (!report.quorum() || !report.remaining().isZero()) {

@@ -31,8 +31,8 @@ record TermEndListener(Campaign campaign) implements TermLifecycle.Listener {
 	}
 
 	@Override
-	public void revokedHandled(Duration cooldown) {
-		this.campaign.campaignAgain(cooldown);
+	public void revokedHandled(Duration cooldown, Duration reservation) {
+		this.campaign.campaignAgain(cooldown, reservation);
 	}
 
 	@Override

@@ -83,6 +83,9 @@ public final class TermLifecycle {
 	 */
 	private boolean waitingForWork;
 
+	/** For how long the role was reserved for a successor, if it was. */
+	private Duration reservation = Duration.ZERO;
+
 	/** Whether the term has ended. */
 	private volatile boolean over;
 
@@ -347,7 +350,8 @@ public final class TermLifecycle {
 				vacate();
 				this.listener.reservationEnded(this.gate.number(), successor);
 			});
-			end(plan.cause(), true, plan.cooldown().plus(timeout));
+			this.reservation = timeout;
+			end(plan.cause(), true, plan.cooldown());
 		}
 	}
 
@@ -384,7 +388,7 @@ public final class TermLifecycle {
 		this.context.events()
 			.post(this.gate.number(), this.context.self(), this.listener::isFollower,
 					(stamp) -> new LeadershipRevoked(stamp, cause, givenBack, abandoned));
-		this.context.afterListeners(() -> this.listener.revokedHandled(cooldown));
+		this.context.afterListeners(() -> this.listener.revokedHandled(cooldown, this.reservation));
 	}
 
 	private void to(LeadershipState state, String reason) {
@@ -409,8 +413,11 @@ public final class TermLifecycle {
 		 */
 		void ended(boolean planned);
 
-		/** Called when the application's listeners have handled the end of the term. */
-		void revokedHandled(Duration cooldown);
+		/**
+		 * Called when the application's listeners have handled the end of the term.
+		 * @param reservation for how long the role is reserved for a successor, or zero
+		 */
+		void revokedHandled(Duration cooldown, Duration reservation);
 
 		/** Called when the role is no longer reserved for the successor. */
 		void reservationEnded(long number, String successor);

@@ -24,6 +24,7 @@ import io.quorumlock.quorum.command.Delivery;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedCommandStore;
+import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.Roles;
 import org.junit.jupiter.api.Test;
@@ -94,6 +95,36 @@ class WithoutMessagesTests {
 	}
 
 	@Test
+	void roleThatWasGivenUpRightAfterATransferGoesBackToTheFormerLeader() {
+		TestCandidate first = campaigning(USUAL, true);
+		TestCandidate second = campaigning(USUAL, true);
+		for (int round = 0; round < 100; round++) {
+			assertThat(command(first, LeadershipCommand.Transfer.to(second.id()))).isEqualTo(CommandResult.DONE);
+			within(Duration.ofSeconds(6), second::leads);
+			this.cluster.pass(Duration.ofMillis(50L * round));
+			command(second, LeadershipCommand.StepDown.now());
+			within(Duration.ofSeconds(6), first::leads);
+			this.cluster.pass(Duration.ofSeconds(10));
+		}
+	}
+
+	@Test
+	void roleOfADeadSuccessorGoesToAThirdInstance() {
+		TestCandidate leader = campaigning(USUAL, true);
+		TestCandidate third = campaigning(USUAL, true);
+		for (int round = 0; round < 20; round++) {
+			TestCandidate dead = campaigning(USUAL, true);
+			dead.client.process().kill();
+			assertThat(command(leader, LeadershipCommand.Transfer.to(dead.id()))).isEqualTo(CommandResult.DONE);
+			within(Duration.ofSeconds(16), third::leads);
+			this.cluster.pass(Duration.ofSeconds(10));
+			TestCandidate former = leader;
+			leader = third;
+			third = former;
+		}
+	}
+
+	@Test
 	void roleComesBackIfNobodyElseTakesIt() {
 		TestCandidate alone = campaigning(USUAL, true);
 		command(alone, LeadershipCommand.StepDown.now());
@@ -136,13 +167,22 @@ class WithoutMessagesTests {
 		this.cluster.pass(Duration.ofMinutes(5));
 		assertThat(grants(one)).isOne();
 		TestCandidate other = campaigning(rotating, true);
-		TestCandidate third = campaigning(rotating, true);
 		for (int turn = 0; turn < 20; turn++) {
 			within(Duration.ofSeconds(20), other::leads);
-			within(Duration.ofSeconds(20), third::leads);
 			within(Duration.ofSeconds(20), one::leads);
 		}
 		assertThat(one.last(LeadershipRevoked.class).cause()).isEqualTo(RevokeCause.TENURE);
+	}
+
+	/** Within such a tenure, each candidate has seen the term and renewed its notice. */
+	@Test
+	void roleRotatesThroughAllCandidates() {
+		RoleSettings rotating = Roles.withPreference(USUAL, 0, Duration.ZERO, Duration.ofSeconds(12),
+				USUAL.standBack());
+		List<TestCandidate> all = Stream.generate(() -> campaigning(rotating, true)).limit(3).toList();
+		for (int turn = 1; turn < 60; turn++) {
+			within(Duration.ofSeconds(25), all.get(turn % 3)::leads);
+		}
 	}
 
 	@Test
@@ -211,6 +251,10 @@ class WithoutMessagesTests {
 			assertThat(await(election(follower).command(TestCandidate.ROLE, command)).delivery())
 				.isEqualTo(Delivery.UNAVAILABLE);
 		}
+		TestCandidate newcomer = new TestCandidate(this.cluster.client(this.store, true));
+		newcomer.client.connections().forEach(SimulatedConnection::refuse);
+		assertThat(await(election(newcomer).requestRun(TestCandidate.ROLE, "nightly")).delivery())
+			.isEqualTo(Delivery.UNAVAILABLE);
 	}
 
 	@Test

@@ -86,6 +86,9 @@ class FenceWaitModeTests {
 
 	private JdbcTemplate admin;
 
+	/** If it is set, a cancel request is not sent, and closes this connection. */
+	private Connection insteadOfCancel;
+
 	@AfterEach
 	void close() throws Exception {
 		this.pool.close();
@@ -126,6 +129,29 @@ class FenceWaitModeTests {
 		this.pool.setJdbcUrl(this.url + "&" + option);
 		transact(LOCK, 1, transactions(fence(mode, Duration.ofHours(1))));
 		assertThat(hasPinned()).isEqualTo(pins);
+	}
+
+	@Test
+	void serverLimitsTheWaitOfARunningTransactionOnADirectConnection() throws SQLException {
+		startPostgres();
+		TransactionFence fence = fence(FenceWaitMode.AUTO, TestTimeouts.LIMIT);
+		transactions(fence).executeWithoutResult((status) -> fence.join(TenantDatabase.lease(LOCK, 1)));
+		assertThat(hasPinned()).isTrue();
+	}
+
+	@Test
+	void cancelRequestThatIsStillOnItsWayCannotHitTheApplication() throws SQLException {
+		startPostgres();
+		Connection frozen = connect();
+		frozen.setAutoCommit(false);
+		new Fence("lock_").enter(frozen, Fence.State.NEW, "account", 1, 0);
+		this.insteadOfCancel = frozen;
+		TransactionTemplate transactions = transactions(fence(FenceWaitMode.AUTO, Duration.ofSeconds(1)));
+		String pid = "select pg_backend_pid()";
+		int before = new JdbcTemplate(this.pool).queryForObject(pid, Integer.class);
+		assertThatExceptionOfType(CannotAcquireLockException.class)
+			.isThrownBy(() -> TenantDatabase.locked(LOCK, 2, transactions, new FenceWaitTests.Accounts()::mustNotRun));
+		assertThat(new JdbcTemplate(this.pool).queryForObject(pid, Integer.class)).isNotEqualTo(before);
 	}
 
 	@Test
@@ -342,13 +368,18 @@ class FenceWaitModeTests {
 		if (method.getName().equals("getURL") && this.reportedUrl != null) {
 			return this.reportedUrl;
 		}
-		if (method.getName().matches("prepareStatement|execute.*")) {
+		if (method.getName().equals("cancel") && this.insteadOfCancel != null) {
+			this.insteadOfCancel.close();
+			return null;
+		}
+		if (method.getName().matches("prepareStatement|execute.*") && arguments != null) {
 			this.statements.add((String) arguments[0]);
 		}
 		try {
 			Object result = method.invoke(target, arguments);
 			Class<?> type = method.getReturnType();
-			return (type == Statement.class || type == DatabaseMetaData.class) ? recorded(type, result) : result;
+			return (Statement.class.isAssignableFrom(type) || type == DatabaseMetaData.class) ? recorded(type, result)
+					: result;
 		}
 		catch (InvocationTargetException ex) {
 			throw ex.getTargetException();

@@ -67,15 +67,16 @@ final class ClientTimeout {
 	/**
 	 * Runs a statement.
 	 * @param seconds how long the statement may take, or 0 for no limit
+	 * @return whether a cancel request was sent, although the statement has succeeded
 	 * @throws SQLTimeoutException if the statement was cancelled
 	 */
 	@SuppressWarnings("FutureReturnValueIgnored")
-	static void execute(PreparedStatement statement, int seconds) throws SQLException {
+	static boolean execute(PreparedStatement statement, int seconds) throws SQLException {
 		// The pool may have given the statement a timeout
 		statement.setQueryTimeout(0);
 		if (seconds == 0) {
 			statement.execute();
-			return;
+			return false;
 		}
 		ClientTimeout timeout = new ClientTimeout(statement, seconds);
 		Connection connection = statement.getConnection();
@@ -86,6 +87,7 @@ final class ClientTimeout {
 				TIMER.schedule(ClientTimeout::setAlarms, DELAY_MILLIS, TimeUnit.MILLISECONDS);
 			}
 			statement.execute();
+			return timeout.end();
 		}
 		catch (SQLException ex) {
 			boolean isOverdue = timeout.end() || (usualMillis >= 0 && hasGivenUp(ex));

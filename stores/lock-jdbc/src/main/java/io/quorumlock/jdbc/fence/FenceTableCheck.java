@@ -3,6 +3,7 @@ package io.quorumlock.jdbc.fence;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.sql.Statement;
 import java.util.List;
 
@@ -68,7 +69,7 @@ record FenceTableCheck(Fence fence, String table, Connection connection, Dialect
 		boolean isLimitedOnPostgres = this.dialect == Dialect.POSTGRESQL && this.seconds > 0;
 		String url = isLimitedOnPostgres ? Fence.url(this.connection) : "";
 		boolean clientLimits = isLimitedOnPostgres
-				&& this.fence.waitModes().limitsOnClient(url, this.connection, this.seconds);
+				&& this.fence.waitModes().limitsOnClient(url, this.connection, this.state, this.seconds);
 		boolean serverLimits = isLimitedOnPostgres && !clientLimits;
 		boolean autoCommit = serverLimits && this.connection.getAutoCommit();
 		// The savepoint comes first, so that a return to it also restores the timeouts
@@ -96,14 +97,22 @@ record FenceTableCheck(Fence fence, String table, Connection connection, Dialect
 	}
 
 	private void executeWithCancel(PreparedStatement statement, String url) throws SQLException {
+		boolean hasOutrunCancel;
 		try {
-			ClientTimeout.execute(statement, this.seconds);
+			hasOutrunCancel = ClientTimeout.execute(statement, this.seconds);
 		}
 		catch (SQLException ex) {
 			if (ClientTimeout.hasGivenUp(ex)) {
 				this.fence.waitModes().doubt(url);
 			}
 			throw ex;
+		}
+		if (hasOutrunCancel) {
+			// A proxy may still deliver the request, to a statement of the application
+			this.fence.waitModes().doubt(url);
+			this.connection.abort(Runnable::run);
+			throw new SQLTimeoutException("The wait has outlasted its cancel request, so the connection was closed",
+					"08006");
 		}
 	}
 

@@ -39,11 +39,15 @@ final class FenceWaitModeSelector {
 		return (this.mode == FenceWaitMode.AUTO) ? route(url) == Route.RDS_PROXY : this.mode == FenceWaitMode.CLIENT;
 	}
 
-	/** Returns whether the client limits a statement on PostgreSQL. */
-	boolean limitsOnClient(String url, Connection connection, int seconds) throws SQLException {
+	/**
+	 * Returns whether the client limits a statement on PostgreSQL. Unless that avoids
+	 * pinning, it does so only in a transaction that has done nothing yet. If a cancel
+	 * request is lost, the abandoned session of any other would keep its rows locked.
+	 */
+	boolean limitsOnClient(String url, Connection connection, Fence.State state, int seconds) throws SQLException {
 		// After a shorter socket timeout, nothing would end the wait on the server
 		return avoidsPinning(url) || (this.mode == FenceWaitMode.AUTO && route(url) == Route.DIRECT
-				&& ClientTimeout.canWait(connection, seconds));
+				&& state != Fence.State.RUNNING && ClientTimeout.canWait(connection, seconds));
 	}
 
 	/**
