@@ -208,8 +208,8 @@ class CommandsThroughAnyInstanceTests {
 	@Tag("gate")
 	@Test
 	void commandIsRefusedIfRedisForbidsMessages() throws Exception {
-		RedisServer redis = keep(RedisServer.start("--user", "mute", "on", ">secret", "~*", "+@all", "resetchannels"));
-		this.store = List.of("--lock.nodes=redis://mute:secret@127.0.0.1:" + redis.port(), "--lock.restart-guard=0");
+		RedisServer redis = keep(RedisServer.start("--user", "mute", "on", ">p1anted", "~*", "+@all", "resetchannels"));
+		this.store = List.of("--lock.nodes=redis://mute:p1anted@127.0.0.1:" + redis.port(), "--lock.restart-guard=0");
 		Await.until("a leads", role(start("a", "unrestricted"), "steps-down")::isLeader);
 		assertThat(post(start("b", "unrestricted"), "leadership/steps-down", "action", "stepDown")).startsWith("409")
 			.contains("cannot reach the leader a");

@@ -64,9 +64,10 @@ class TableAdviceTests {
 		String url = "jdbc:h2:mem:grants-advice";
 		String adminUrl = url + ";DB_CLOSE_DELAY=-1;USER=sa";
 		jdbc(adminUrl)
-			.execute("create user app password 'pw'; runscript from 'classpath:io/quorumlock/jdbc/tables-h2.sql'");
+			.execute("create user app password 'p1anted'; runscript from 'classpath:io/quorumlock/jdbc/tables-h2.sql'");
 		assertThat(follow(adminUrl,
-				application(url).withPropertyValues("spring.datasource.username=app", "spring.datasource.password=pw")))
+				application(url).withPropertyValues("spring.datasource.username=app",
+						"spring.datasource.password=p1anted")))
 			.contains("on lock_instance to")
 			.doesNotContain("create table");
 	}

@@ -25,7 +25,7 @@ class StoreTypesTests {
 			etcd://a,redis://b,etcds://c,etcd://d      | 2 | etcd://a redis://b etcds://c etcd://d
 			redis://a,b                                | 2 | redis://a b
 			DATASOURCE,MongoDB,Datasorce               | 3 | datasource mongodb Datasorce
-			REDIS://Ann:PW@A,RedisS://B                | 2 | redis://Ann:PW@A rediss://B
+			REDIS://Ann:p1antedPW@A,RedisS://B         | 2 | redis://Ann:p1antedPW@A rediss://B
 			MongoDB://A,B/Shop,MONGODB+SRV://C/Shop    | 2 | mongodb://A,B/Shop mongodb+srv://C/Shop
 			ETCD://A,EtcdS://B,DataSource              | 2 | etcd://A etcds://B datasource
 			""")
@@ -38,10 +38,10 @@ class StoreTypesTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			DATASOURCE,Mongo              | DATASOURCE,Mongo
-			datasource,redis://:pw@a      | datasource,redis://******
-			redis://:p,word,w@a           | redis://******,******,******
+			datasource,redis://:p1anted@a | datasource,redis://******
+			redis://:p1anted,word,w@a     | redis://******,******,******
 			word,pw@a                     | ******,******
-			jdbc:mysql://a?password=pw    | ******
+			jdbc:h2://a?password=p1anted  | ******
 			x7Kq29fLp0                    | ******
 			""")
 	void onlyWhatCannotBeASecretIsShown(String nodes, String shown) {
