@@ -308,8 +308,7 @@ public class NodeRules {
 		Grant grant = name.grant();
 		SessionRecord owner = (grant != null) ? living(grant.session(), node) : null;
 		if (grant != null && owner != null) {
-			return NodeDecision.of(new Answer.Taken(owner.expiresAt() - node.nowMillis(), grant.token(),
-					highestTokenOf(name, node), owner.holder(), grant.successor()));
+			return NodeDecision.of(taken(name, grant, owner, node).withSuccessor(grant.successor()));
 		}
 		return NodeDecision.of(node.votes() ? new Answer.Free(highestTokenOf(name, node)) : quarantined(node));
 	}
@@ -444,7 +443,7 @@ public class NodeRules {
 		return value >= 0 && value < LIMIT;
 	}
 
-	private static Answer taken(NameRecord name, Grant grant, SessionRecord owner, NodeState node) {
+	private static Answer.Taken taken(NameRecord name, Grant grant, SessionRecord owner, NodeState node) {
 		return new Answer.Taken(owner.expiresAt() - node.nowMillis(), grant.token(), highestTokenOf(name, node),
 				owner.holder());
 	}

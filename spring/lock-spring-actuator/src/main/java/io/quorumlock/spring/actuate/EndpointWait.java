@@ -21,13 +21,22 @@ public final class EndpointWait {
 
 	/** Brings the candidates of all roles up to date, as far as the store answers. */
 	public static void awaitCandidates(LeaderElection election) {
+		if (election instanceof QuorumLeaderElection own) {
+			awaitUnlessInterrupted(own.refreshCandidates());
+		}
+	}
+
+	/**
+	 * Does what {@link #await} does, but also returns {@code null} after an interrupt,
+	 * which stays set.
+	 */
+	static <T> @Nullable T awaitUnlessInterrupted(CompletionStage<T> answer) {
 		try {
-			if (election instanceof QuorumLeaderElection own) {
-				await(own.refreshCandidates());
-			}
+			return await(answer);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
+			return null;
 		}
 	}
 

@@ -1,7 +1,5 @@
 package io.quorumlock.spring.actuate;
 
-import java.util.concurrent.CompletionStage;
-
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.campaign.CommandReport;
 import io.quorumlock.election.campaign.LeaderJobs;
@@ -55,7 +53,8 @@ public final class JobRunForwarder implements LeaderJobs {
 		JobState job = this.registry.find(name).job();
 		String role = job.declaredLock().role();
 		CommandReport report = (role != null && this.election != null)
-				? await(this.election.requestRun(role, job.name())) : CommandReport.of(CommandResult.DONE);
+				? EndpointWait.awaitUnlessInterrupted(this.election.requestRun(role, job.name()))
+				: CommandReport.of(CommandResult.DONE);
 		if (report == null) {
 			return new CommandOutcome(CommandOutcome.NO_ANSWER,
 					"No answer yet: the job may still run, so check its runs before you send the command again");
@@ -71,16 +70,6 @@ public final class JobRunForwarder implements LeaderJobs {
 			this.events.publishEvent(new JobCommand(JobCommand.Type.JOB_RUN_REQUESTED, job.name(), null));
 		}
 		return CommandOutcome.of(report, "lockjobs");
-	}
-
-	private static @Nullable CommandReport await(CompletionStage<CommandReport> report) {
-		try {
-			return EndpointWait.await(report);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return null;
-		}
 	}
 
 	@Override

@@ -93,16 +93,10 @@ public class LeadershipEndpoint {
 	}
 
 	private CommandOutcome command(String role, LeadershipCommand command) {
-		try {
-			CommandReport report = EndpointWait
-				.await((this.election instanceof QuorumLeaderElection own) ? own.command(role, command)
-						: this.election.leadership(role).command(command).thenApply(CommandReport::of));
-			return (report != null) ? CommandOutcome.of(report, "leadership") : noAnswer();
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return noAnswer();
-		}
+		CommandReport report = EndpointWait
+			.awaitUnlessInterrupted((this.election instanceof QuorumLeaderElection own) ? own.command(role, command)
+					: this.election.leadership(role).command(command).thenApply(CommandReport::of));
+		return (report != null) ? CommandOutcome.of(report, "leadership") : noAnswer();
 	}
 
 	private static CommandOutcome noAnswer() {
@@ -114,13 +108,9 @@ public class LeadershipEndpoint {
 	private boolean isLedElsewhere(String role) {
 		try {
 			return this.election instanceof QuorumLeaderElection own
-					&& Boolean.TRUE.equals(EndpointWait.await(own.hasLeader(role)));
+					&& Boolean.TRUE.equals(EndpointWait.awaitUnlessInterrupted(own.hasLeader(role)));
 		}
 		catch (IllegalArgumentException ex) {
-			return false;
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
 			return false;
 		}
 	}

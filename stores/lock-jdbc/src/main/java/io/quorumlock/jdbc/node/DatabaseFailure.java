@@ -140,6 +140,11 @@ final class DatabaseFailure {
 				&& refusal(origin) == null;
 	}
 
+	/** Returns whether a failure is an outage, and not merely the end of a wait. */
+	static boolean hasEndedConnection(SQLException failure) {
+		return isOutage(failure) && !LockedRowTracker.isTimeout(failure);
+	}
+
 	/** Returns the refusals that have a known remedy. */
 	private static @Nullable NodeProblem refusal(SQLException failure) {
 		String state = String.valueOf(failure.getSQLState());

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.jdbc.store.InstanceRows;
-import io.quorumlock.jdbc.store.LockedRowTracker;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.time.Ticker;
 import org.slf4j.event.Level;
@@ -49,7 +48,7 @@ final class InstanceListing {
 			return Optional.of(this.instances.residents(namespace));
 		}
 		catch (SQLException ex) {
-			if (DatabaseFailure.isOutage(ex) && !LockedRowTracker.isTimeout(ex)) {
+			if (DatabaseFailure.hasEndedConnection(ex)) {
 				throw ex;
 			}
 			this.pausedUntil = this.ticker.nanos() + PAUSE_NANOS;

@@ -7,10 +7,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import io.quorumlock.jdbc.store.LockedRowTracker;
 import io.quorumlock.jdbc.store.MailboxRows;
 import io.quorumlock.jdbc.store.PollingMark;
-import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.Mailbox;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.set.RegisteredLockManager;
@@ -98,12 +96,11 @@ final class JdbcMailbox implements Mailbox {
 			return Optional.of(result);
 		}
 		catch (SQLException ex) {
-			if (DatabaseFailure.isOutage(ex) && !LockedRowTracker.isTimeout(ex)) {
+			if (DatabaseFailure.hasEndedConnection(ex)) {
 				throw ex;
 			}
 			// The lock operations report a database that is unfit, and say what to do
-			boolean concernsLocksToo = DatabaseFailure.isReadOnly(ex) || Schema.isMissing(ex)
-					|| DatabaseFailure.isForbidden(ex) || DatabaseFailure.lacksKeys(ex);
+			boolean concernsLocksToo = DatabaseFailure.isReadOnly(ex) || DatabaseFailure.isForbidden(ex);
 			this.failures.failed((concernsLocksToo || DatabaseFailure.mayPass(ex)) ? Level.DEBUG : Level.WARN, ACTIVITY,
 					ex);
 			return Optional.empty();

@@ -9,7 +9,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
@@ -33,10 +32,7 @@ record MailRow(String id, String instance, String part, long parts, long remaini
 
 	/** Returns a short name for a text, which has only letters and digits. */
 	static String digest(String text) {
-		return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8))
-			.toString()
-			.replace("-", "")
-			.substring(0, DIGEST_LENGTH);
+		return NameColumnCodec.digest(text).replace("-", "").substring(0, DIGEST_LENGTH);
 	}
 
 	/** Returns the rows of a text, which must not be empty. */

@@ -107,7 +107,7 @@ public final class NameColumnCodec {
 		return "lock_" + digest(channel).replace('-', '_');
 	}
 
-	private static String digest(String text) {
+	static String digest(String text) {
 		return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
 	}
 

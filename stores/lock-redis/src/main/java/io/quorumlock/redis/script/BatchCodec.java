@@ -239,9 +239,7 @@ public final class BatchCodec {
 	private static @Nullable Answer readYielded(String text) {
 		int end = text.indexOf("\nT ");
 		return (readAnswer(text.substring(end + 1)) instanceof Answer.Taken taken)
-				? new Answer.Taken(taken.remainingMillis(), taken.token(), taken.highestToken(), taken.holder(),
-						text.substring("Y ".length(), end))
-				: null;
+				? taken.withSuccessor(text.substring("Y ".length(), end)) : null;
 	}
 
 	/**
