@@ -105,7 +105,7 @@ class CommandsThroughAnyInstanceTests {
 		Lease lease = a.getBean(LockManager.class).acquire(LeaseRequest.of("orders", "42"));
 		ConfigurableApplicationContext b = start("b", "unrestricted");
 		ConfigurableApplicationContext c = start("c", "unrestricted", "--lock.leader.roles.preferred.priority=10");
-		for (ConfigurableApplicationContext each : List.of(a, b)) {
+		for (ConfigurableApplicationContext each : List.of(a, b, c)) {
 			Await.sparinglyUntil("all candidates are shown",
 					() -> Requests.get(each, "/actuator/leadership/transferred").join().body(),
 					(body) -> Stream.of("a", "b", "c")
