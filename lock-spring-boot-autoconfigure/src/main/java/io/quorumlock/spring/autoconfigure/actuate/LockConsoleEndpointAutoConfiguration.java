@@ -16,9 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
-import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
-import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -77,9 +75,7 @@ public final class LockConsoleEndpointAutoConfiguration {
 
 	private static @Nullable String path(String up, String id, ObjectProvider<?> endpoint,
 			ObjectProvider<EndpointAccessResolver> access, Environment environment) {
-		EndpointAccessResolver resolver = access.getIfAvailable();
-		boolean mayWrite = resolver != null && endpoint.getIfAvailable() != null
-				&& resolver.accessFor(EndpointId.of(id), Access.READ_ONLY) == Access.UNRESTRICTED;
+		boolean mayWrite = endpoint.getIfAvailable() != null && EndpointAccess.isUnrestricted(id, access);
 		return mayWrite ? up + path(id, environment) : null;
 	}
 

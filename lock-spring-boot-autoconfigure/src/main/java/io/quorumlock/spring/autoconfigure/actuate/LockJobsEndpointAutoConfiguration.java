@@ -13,9 +13,7 @@ import io.quorumlock.spring.time.TimeSource;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
-import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
-import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.actuate.endpoint.invoke.OperationInvokerAdvisor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -36,8 +34,6 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnBean(JobCoordinator.class)
 public final class LockJobsEndpointAutoConfiguration {
 
-	private static final EndpointId ID = EndpointId.of("lockjobs");
-
 	// Not lazy, because another instance may ask for a run before this instance's
 	// endpoint is first called.
 	@Bean
@@ -46,8 +42,7 @@ public final class LockJobsEndpointAutoConfiguration {
 			ObjectProvider<EndpointAccessResolver> access, ApplicationEventPublisher events) {
 		QuorumLeaderElection election = (elections.getIfUnique() instanceof QuorumLeaderElection own) ? own : null;
 		JobRunForwarder runs = new JobRunForwarder(coordinator.registry(), jobs, election, events);
-		EndpointAccessResolver resolver = access.getIfAvailable();
-		if (election != null && resolver != null && resolver.accessFor(ID, Access.READ_ONLY) == Access.UNRESTRICTED) {
+		if (election != null && EndpointAccess.isUnrestricted("lockjobs", access)) {
 			election.acceptRuns(runs);
 		}
 		return runs;

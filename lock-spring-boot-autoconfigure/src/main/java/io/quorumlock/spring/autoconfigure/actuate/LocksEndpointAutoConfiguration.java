@@ -15,9 +15,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
-import org.springframework.boot.actuate.endpoint.Access;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
-import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.annotation.Endpoint;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -35,8 +33,6 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnSingleCandidate(QuorumLockManager.class)
 public final class LocksEndpointAutoConfiguration {
 
-	private static final EndpointId ID = EndpointId.of("locks");
-
 	// Not lazy, because another instance may request a forced release before this
 	// instance's endpoint is first called.
 	@Bean
@@ -44,8 +40,7 @@ public final class LocksEndpointAutoConfiguration {
 	@ConditionalOnMissingBean
 	LocksEndpoint locksEndpoint(QuorumLockManager lockManager, LockProperties properties, LockSettings settings,
 			AnnotatedMethodScanner scanner, ObjectProvider<EndpointAccessResolver> access, BeanFactory beans) {
-		EndpointAccessResolver resolver = access.getIfAvailable();
-		if (resolver != null && resolver.accessFor(ID, Access.READ_ONLY) == Access.UNRESTRICTED) {
+		if (EndpointAccess.isUnrestricted("locks", access)) {
 			lockManager.engine().monitor().acceptForcedReleases();
 		}
 		ConfiguredTimeResolver times = new ConfiguredTimeResolver(settings::timesOfLock, properties);
