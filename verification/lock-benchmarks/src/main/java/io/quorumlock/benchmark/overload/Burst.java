@@ -1,5 +1,6 @@
 package io.quorumlock.benchmark.overload;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
@@ -26,10 +27,10 @@ final class Burst {
 	private Burst() {
 	}
 
-	static List<String> run(Entrant entrant) throws InterruptedException {
+	static List<String> run(Entrant entrant, Duration roundTrip) throws InterruptedException {
 		Holder holder = new Holder(entrant.locks());
 		Calls calls = new Calls(entrant.locks());
-		entrant.store().setRoundTrip(entrant.kind().roundTrip);
+		entrant.store().setRoundTrip(roundTrip);
 		long nanos = atOnce(entrant.kind().callers, calls);
 		String recovery = Calls.recovery(entrant.locks());
 		entrant.store().heal();
