@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps records as keys of an etcd cluster. The version of a record is the revision of
- * its last change. Each read and each write is one linearizable transaction.
+ * its last change. Each request is one linearizable transaction, within the
+ * {@link TransactionLimits}.
  * <p>
  * Each write of a record with a lifetime attaches a new lease of etcd, which is never
  * kept alive. A stalled leader can revoke a lease early only by missing a keep-alive
@@ -30,9 +31,6 @@ import org.jspecify.annotations.Nullable;
  * An election starts the time of all leases again. Internal: may change in any version.
  */
 public final class EtcdRecords implements RecordStore {
-
-	/** By default a transaction may have 128 operations, and nesting needs one. */
-	private static final int MAX_KEYS = 127;
 
 	private static final int PAGE_SIZE = 200;
 
@@ -84,20 +82,42 @@ public final class EtcdRecords implements RecordStore {
 	}
 
 	/**
-	 * {@inheritDoc} Nested transactions cost etcd twice as much as a plain transaction,
-	 * so they are used only if some of the writes are likely to be refused.
+	 * {@inheritDoc} A nested transaction for each write costs etcd twice as much as a
+	 * plain transaction, so it is used only if some writes are likely to be refused.
 	 */
 	@Override
 	public Written write(List<Write> writes, List<String> thenRead) {
+		boolean needsParts = TransactionLimits.needsParts(writes.size() + thenRead.size());
+		if (needsParts && TransactionLimits.isTooLarge(this.settings.prefix(), writes, thenRead)) {
+			return writeInSeveralRequests(writes, thenRead);
+		}
 		Map<Long, String> leases = grantLeases(writes);
-		if (writes.size() == 1) {
+		if (writes.size() == 1 && !needsParts) {
 			return writeOne(writes.get(0), leases, thenRead);
 		}
-		Optional<Written> all = (this.isContended || writes.isEmpty()) ? Optional.empty()
-				: writeAll(writes, leases, thenRead);
-		Written written = all.orElseGet(() -> writeEach(writes, leases, thenRead));
+		Written written;
+		if (this.isContended || writes.isEmpty()) {
+			written = writeEach(writes, leases, thenRead);
+		}
+		else if (needsParts) {
+			written = writeParts(writes, leases, thenRead);
+		}
+		else {
+			written = writeAll(writes, leases, thenRead).orElseGet(() -> writeEach(writes, leases, thenRead));
+		}
 		this.isContended = written.versions().size() < writes.size();
 		return written;
+	}
+
+	/** Reads last, so that the incarnation marker vouches for all writes. */
+	private Written writeInSeveralRequests(List<Write> writes, List<String> thenRead) {
+		Map<String, String> versions = new HashMap<>();
+		for (List<Write> some : TransactionLimits.split(writes, TransactionLimits.MAX_PLAIN_KEYS)) {
+			versions.putAll(write(some, List.of()).versions());
+		}
+		Stream<String> refused = writes.stream().map(Write::key).filter((key) -> !versions.containsKey(key));
+		return new Written(versions,
+				thenRead.isEmpty() ? null : read(Stream.concat(refused, thenRead.stream()).toList()));
 	}
 
 	/** Returns the IDs of new leases, one for each lifetime among the writes. */
@@ -143,6 +163,32 @@ public final class EtcdRecords implements RecordStore {
 			}
 			return Optional.of(written(answer, writes, thenRead, responses(answer, writes.size() + thenRead.size())));
 		});
+	}
+
+	/**
+	 * Makes the parts in which no record has changed. A second request repeats the writes
+	 * of the other parts, so that each write fails alone.
+	 */
+	private Written writeParts(List<Write> writes, Map<Long, String> leases, List<String> thenRead) {
+		List<List<Write>> parts = TransactionLimits.parts(writes);
+		List<Write> refused = new ArrayList<>();
+		Written first = call("kv/txn", this.requests.writeParts(parts, leases, thenRead), (answer) -> {
+			List<Json> outer = responses(answer, parts.size() + TransactionLimits.parts(thenRead).size());
+			List<Write> made = new ArrayList<>();
+			for (int i = 0; i < parts.size(); i++) {
+				boolean isMade = outer.get(i).get("response_txn").get("succeeded").isTrue();
+				(isMade ? made : refused).addAll(parts.get(i));
+			}
+			List<Json> ranges = expect(unnest(outer.subList(parts.size(), outer.size())), thenRead.size());
+			return written(answer, made, refused.isEmpty() ? thenRead : List.of(), ranges);
+		});
+		if (refused.isEmpty()) {
+			return first;
+		}
+		Written second = writeEach(refused, leases, thenRead);
+		Map<String, String> versions = new HashMap<>(first.versions());
+		versions.putAll(second.versions());
+		return new Written(versions, second.after());
 	}
 
 	private Written writeEach(List<Write> writes, Map<Long, String> leases, List<String> thenRead) {
@@ -216,8 +262,17 @@ public final class EtcdRecords implements RecordStore {
 		}
 	}
 
-	private static List<Json> responses(EtcdResponse answer, int expected) {
+	/** Returns a response for each operation, also if they were sent in parts. */
+	private static List<Json> responses(EtcdResponse answer, int operations) {
 		List<Json> responses = answer.body().get("responses").items();
+		return expect(TransactionLimits.needsParts(operations) ? unnest(responses) : responses, operations);
+	}
+
+	private static List<Json> unnest(List<Json> parts) {
+		return parts.stream().flatMap((part) -> part.get("response_txn").get("responses").items().stream()).toList();
+	}
+
+	private static List<Json> expect(List<Json> responses, int expected) {
 		if (responses.size() != expected) {
 			throw new IllegalArgumentException("Expected " + expected + " responses, but got " + responses.size());
 		}
@@ -226,7 +281,7 @@ public final class EtcdRecords implements RecordStore {
 
 	@Override
 	public int maxKeys() {
-		return MAX_KEYS;
+		return TransactionLimits.MAX_KEYS;
 	}
 
 	@Override

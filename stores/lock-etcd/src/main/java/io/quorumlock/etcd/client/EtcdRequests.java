@@ -39,10 +39,11 @@ public final class EtcdRequests {
 
 	/**
 	 * Returns a transaction that reads keys. It is linearizable, and so is the revision
-	 * in its answer, provided that it reads at least one key.
+	 * in its answer, provided that it reads at least one key. If it needs parts, etcd
+	 * passes it through its log like a write.
 	 */
 	String read(List<String> keys) {
-		return "{\"success\":[" + join(ranges(keys)) + "]}";
+		return unconditional(inParts(ranges(keys).toList()));
 	}
 
 	/** Returns a request for a new lease. */
@@ -70,8 +71,35 @@ public final class EtcdRequests {
 		Stream<String> nested = writes.stream()
 			.map((write) -> writeAll(List.of(write), leases, List.of(),
 					thenRead.isEmpty() ? List.of() : List.of(write.key())))
-			.map((transaction) -> "{\"request_txn\":" + transaction + "}");
-		return asWrite(join(Stream.concat(nested, ranges(thenRead))));
+			.map(EtcdRequests::nested);
+		return asWrite(inParts(Stream.concat(nested, ranges(thenRead)).toList()));
+	}
+
+	/**
+	 * Returns a transaction that makes either all writes of a part or none, and then
+	 * reads keys, which are in parts too.
+	 */
+	String writeParts(List<List<Write>> parts, Map<Long, String> leases, List<String> thenRead) {
+		Stream<String> writes = parts.stream().map((part) -> writeAll(part, leases, List.of(), List.of()));
+		Stream<String> reads = TransactionLimits.parts(thenRead).stream().map(this::read);
+		return asWrite(join(Stream.concat(writes, reads).map(EtcdRequests::nested)));
+	}
+
+	/** Joins operations, and groups them into nested transactions if they are many. */
+	private static String inParts(List<String> operations) {
+		if (!TransactionLimits.needsParts(operations.size())) {
+			return join(operations.stream());
+		}
+		return join(
+				TransactionLimits.parts(operations).stream().map((part) -> nested(unconditional(join(part.stream())))));
+	}
+
+	private static String unconditional(String operations) {
+		return "{\"success\":[" + operations + "]}";
+	}
+
+	private static String nested(String transaction) {
+		return "{\"request_txn\":" + transaction + "}";
 	}
 
 	/** Returns a transaction that changes nothing, and fails if a write would fail. */

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class HttpTransport implements AutoCloseable {
 
-	/** Has room for the largest read, in Base64. */
+	/** Has room for a read of 190 records of the largest size, in Base64. */
 	private static final int MAX_ANSWER_BYTES = 128 * 1024 * 1024;
 
 	private final HttpClient http;

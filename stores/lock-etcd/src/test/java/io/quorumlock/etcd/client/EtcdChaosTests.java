@@ -5,7 +5,10 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.quorumlock.etcd.EtcdLocks;
 import io.quorumlock.etcd.EtcdSettings;
@@ -93,6 +96,26 @@ class EtcdChaosTests {
 			Throwable failure = catchThrowable(() -> Clients.create(store, "key"));
 			assertThat(String.valueOf(failure)).doesNotContain("could not complete the request in time");
 		});
+	}
+
+	@Test
+	void requestInPartsReachesAllMembersThroughAFollower() {
+		EtcdSettings settings = this.clients.settings(follower().uri());
+		AtomicInteger attempts = new AtomicInteger();
+		// On a slow machine, an election may fail a request, so each attempt has new keys
+		Await.until("the records are written", () -> Clients.succeeds(() -> {
+			String prefix = this.clients.prefix() + attempts.incrementAndGet() + "/";
+			EtcdRecords store = this.clients.open(settings.withPrefix(prefix));
+			TransactionLimitsTests.assertLargestWriteWithConflicts(store);
+			List<String> keys = Stream
+				.concat(IntStream.range(0, 575).mapToObj((i) -> "key" + i), Stream.of(RecordStore.MARKER))
+				.toList();
+			Reading expected = store.read(keys);
+			for (URI member : cluster.uris()) {
+				EtcdRecords other = this.clients.open(this.clients.settings(member).withPrefix(prefix));
+				assertThat(other.read(keys).records()).isEqualTo(expected.records());
+			}
+		}));
 	}
 
 	@Test

@@ -1,6 +1,7 @@
 package io.quorumlock.etcd.client;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -58,6 +59,15 @@ class EtcdLoginTests {
 		store.publish("hello");
 		Await.until("the message has arrived", () -> texts, (seen) -> seen.contains("hello"));
 		assertThat(ended).isNotDone();
+	}
+
+	@Test
+	void requestInPartsNeedsTheDocumentedRight() {
+		TransactionLimitsTests.assertLargestWriteWithConflicts(this.clients.open(this.settings));
+		EtcdRecords reader = this.clients.closeLater(new EtcdRecords(this.anonymous.withUser("reader", "p1anted")));
+		Clients.assertProblem(reader::open, Kind.PERMISSION, "readwrite shop/");
+		Clients.assertProblem(() -> reader.write(TransactionLimitsTests.creations(200, Set.of()), List.of()),
+				Kind.PERMISSION, "readwrite shop/");
 	}
 
 	@Test
