@@ -14,9 +14,6 @@ import java.util.function.LongSupplier;
  */
 public interface Timers {
 
-	/** The longest wait for which a thread spins, because parking may take longer. */
-	long SHORT_REST_NANOS = 200_000;
-
 	/** Queues a task behind the tasks that were queued earlier. */
 	void execute(Runnable task);
 
@@ -59,17 +56,11 @@ public interface Timers {
 	 * @param spareNanos returns how long the calling thread may still stay. It is called
 	 * repeatedly, and code that shortens the time must unpark the thread
 	 */
-	@SuppressWarnings("ThreadPriorityCheck")
 	default void runInline(Runnable task, LongSupplier spareNanos) {
 		later(task);
 		long spare;
 		while ((spare = spareNanos.getAsLong()) > 0 && !Thread.interrupted()) {
-			if (spare <= SHORT_REST_NANOS) {
-				Thread.yield();
-			}
-			else {
-				LockSupport.parkNanos(this, spare);
-			}
+			LockSupport.parkNanos(this, spare);
 		}
 	}
 
