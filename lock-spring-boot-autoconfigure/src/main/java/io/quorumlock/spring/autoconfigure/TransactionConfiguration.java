@@ -2,6 +2,9 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.boot.OptionalLibrary;
@@ -16,6 +19,7 @@ import io.quorumlock.spring.transaction.NonJdbcFence;
 import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionFence;
 import io.quorumlock.spring.transaction.TransactionListeners;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -57,7 +61,7 @@ class TransactionConfiguration {
 				: earlierReads(beans, environment);
 		int managers = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class, true,
 				false).length;
-		return new TransactionListeners(fence::getIfAvailable, reads, managers > 1,
+		return new TransactionListeners(once(fence), reads, managers > 1,
 				() -> new LeaseWatcher.Settings(beans.getBean(LockProperties.class).transaction(),
 						fence.getIfAvailable(), furtherFence.getIfAvailable(), beans.getBean(TimeSource.class)));
 	}
@@ -66,8 +70,24 @@ class TransactionConfiguration {
 	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence,
 			ObjectProvider<NonJdbcFence> furtherFence, TransactionListeners lockTransactionListeners,
 			BeanFactory beans) {
-		return new SpringTransaction(properties.transaction(), fence::getIfAvailable, furtherFence::getIfAvailable,
+		return new SpringTransaction(properties.transaction(), once(fence), once(furtherFence),
 				lockTransactionListeners, beans);
+	}
+
+	/**
+	 * Remembers a bean or its absence, because looking it up for each transaction is
+	 * slow. It takes no lock, for which a thread that creates beans might wait.
+	 */
+	private static <T> Supplier<@Nullable T> once(ObjectProvider<T> provider) {
+		AtomicReference<@Nullable Optional<T>> known = new AtomicReference<>();
+		return () -> {
+			Optional<T> bean = known.get();
+			if (bean == null) {
+				bean = Optional.ofNullable(provider.getIfAvailable());
+				known.set(bean);
+			}
+			return bean.orElse(null);
+		};
 	}
 
 	private static SessionCacheRefresher earlierReads(ConfigurableListableBeanFactory beans, Environment environment) {
