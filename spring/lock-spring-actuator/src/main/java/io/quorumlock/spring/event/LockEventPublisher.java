@@ -7,6 +7,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.event.ForceAsked;
@@ -36,6 +37,12 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 	private static final int CAPACITY = 10_000;
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+	/**
+	 * How long the thread lets further events gather after it has emptied the queue. If
+	 * it waited at the queue instead, each call with a lock would have to wake it twice.
+	 */
+	private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private final ApplicationEventPublisher publisher;
 
@@ -106,6 +113,9 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 				if (next != null) {
 					reportDropped();
 					next.run();
+					if (this.queue.isEmpty() && !this.closed) {
+						LockSupport.parkNanos(GATHER_NANOS);
+					}
 				}
 			}
 		}
