@@ -5,8 +5,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.DoubleStream;
+import java.util.regex.Pattern;
 
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
@@ -34,6 +35,19 @@ class FleetMeasurement {
 	/** How long after a start the traffic is put down to it, including idle traffic. */
 	private static final Duration START = Duration.ofSeconds(3);
 
+	private static final int STARTS = 3;
+
+	/** The most requests with which an instance itself starts. */
+	private static final int OWN_REQUESTS = 15;
+
+	/**
+	 * The most requests of each other instance during a start: two for the start, a
+	 * heartbeat and a registration.
+	 */
+	private static final int REQUESTS_OF_EACH = 4;
+
+	private static final Pattern SCRIPT_CALLS = Pattern.compile("cmdstat_eval(?:sha)?:calls=(\\d+)");
+
 	private final List<QuorumLockManager> fleet = new ArrayList<>();
 
 	@Test
@@ -49,12 +63,8 @@ class FleetMeasurement {
 			assertThat(all).allSatisfy((figures) -> {
 				assertThat(figures.idle().bytes()).isLessThan(1.25 * smallest.idle().bytes());
 				assertThat(figures.idle().commands()).isLessThan(1.25 * smallest.idle().commands());
+				assertThat(figures.start().requests()).isLessThan(OWN_REQUESTS + REQUESTS_OF_EACH * figures.size());
 			});
-			for (int i = 1; i < all.size(); i++) {
-				Figures smaller = all.get(i - 1);
-				assertThat(all.get(i).startBytes() / all.get(i).size())
-					.isLessThan(1.25 * smaller.startBytes() / smaller.size());
-			}
 		}
 	}
 
@@ -67,22 +77,27 @@ class FleetMeasurement {
 		Usage before = Usage.of(server);
 		Thread.sleep(IDLE.toMillis());
 		Usage idle = Usage.of(server).since(before, size * IDLE.toSeconds());
-		double start = DoubleStream.of(start(server), start(server), start(server)).average().orElseThrow();
+		Usage start = Usage.NONE;
+		for (int i = 0; i < STARTS; i++) {
+			start = start.plus(start(server));
+		}
+		start = start.since(Usage.NONE, STARTS);
 		System.out.printf(
-				"%d instances: each idle one causes %.0f bytes and %.2f commands a second; a start causes %.0f kB; "
-						+ "a lock is granted %.1f s after a flush%n",
-				size, idle.bytes(), idle.commands(), start / 1000, secondsAfterAFlush(server));
+				"%d instances: each idle one causes %.0f bytes and %.2f commands a second; "
+						+ "a start causes %.0f requests and %.0f kB; " + "a lock is granted %.1f s after a flush%n",
+				size, idle.bytes(), idle.commands(), start.requests(), start.bytes() / 1000,
+				secondsAfterAFlush(server));
 		return new Figures(size, idle, start);
 	}
 
-	private static double start(RedisServer server) throws IOException, InterruptedException {
+	private static Usage start(RedisServer server) throws IOException, InterruptedException {
 		Usage before = Usage.of(server);
 		QuorumLockManager added = RedisLocks.connect(server.uri());
 		Thread.sleep(START.toMillis());
-		double bytes = Usage.of(server).since(before, 1).bytes();
+		Usage usage = Usage.of(server).since(before, 1);
 		added.close();
 		Thread.sleep(START.toMillis());
-		return bytes;
+		return usage;
 	}
 
 	private double secondsAfterAFlush(RedisServer server) throws InterruptedException {
@@ -92,24 +107,43 @@ class FleetMeasurement {
 		return (System.nanoTime() - since) / 1e9;
 	}
 
-	/** The bytes in both directions, and the commands including those within scripts. */
-	private record Usage(double bytes, double commands) {
+	/**
+	 * The bytes in both directions, the commands including those within scripts, and the
+	 * requests, each of which calls a script.
+	 */
+	private record Usage(double bytes, double commands, double requests) {
+
+		static final Usage NONE = new Usage(0, 0, 0);
 
 		static Usage of(RedisServer server) throws IOException {
 			Map<String, String> info = server.info();
 			return new Usage(
 					Double.parseDouble(info.get("total_net_input_bytes"))
 							+ Double.parseDouble(info.get("total_net_output_bytes")),
-					Double.parseDouble(info.get("total_commands_processed")));
+					Double.parseDouble(info.get("total_commands_processed")), requests(server));
+		}
+
+		private static double requests(RedisServer server) {
+			try (StatefulRedisConnection<String, String> connection = TestClient.connect(server)) {
+				return SCRIPT_CALLS.matcher(connection.sync().info("commandstats"))
+					.results()
+					.mapToDouble((calls) -> Double.parseDouble(calls.group(1)))
+					.sum();
+			}
+		}
+
+		Usage plus(Usage other) {
+			return new Usage(this.bytes + other.bytes, this.commands + other.commands, this.requests + other.requests);
 		}
 
 		Usage since(Usage before, double divisor) {
-			return new Usage((this.bytes - before.bytes) / divisor, (this.commands - before.commands) / divisor);
+			return new Usage((this.bytes - before.bytes) / divisor, (this.commands - before.commands) / divisor,
+					(this.requests - before.requests) / divisor);
 		}
 
 	}
 
-	private record Figures(int size, Usage idle, double startBytes) {
+	private record Figures(int size, Usage idle, Usage start) {
 	}
 
 }
