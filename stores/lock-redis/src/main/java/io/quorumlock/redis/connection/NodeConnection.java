@@ -217,8 +217,15 @@ final class NodeConnection implements ServerConnection {
 
 	@Override
 	public CompletionStage<List<Object>> evaluate(String script, String[] keys, String... arguments) {
-		CompletionStage<List<Object>> answer = this.connection.async()
-			.eval(script, ScriptOutputType.MULTI, keys, arguments);
+		return awaitAnswer(this.connection.async().eval(script, ScriptOutputType.MULTI, keys, arguments));
+	}
+
+	@Override
+	public CompletionStage<List<Object>> evaluateCached(String digest, String[] keys, String... arguments) {
+		return awaitAnswer(this.connection.async().evalsha(digest, ScriptOutputType.MULTI, keys, arguments));
+	}
+
+	private CompletionStage<List<Object>> awaitAnswer(CompletionStage<List<Object>> answer) {
 		this.detector.sent();
 		return this.thread.bring(answer).whenComplete((ignored, failure) -> this.detector.answered());
 	}

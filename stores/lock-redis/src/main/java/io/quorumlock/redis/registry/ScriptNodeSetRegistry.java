@@ -7,8 +7,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
+import io.lettuce.core.RedisNoScriptException;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
@@ -44,6 +46,8 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
 	static final String SOURCE = LeaseScript.read("node-sets.lua");
 
+	private static final String DIGEST = LeaseScript.sha1(SOURCE);
+
 	private static final String LISTING = LeaseScript.read("members.lua");
 
 	private static final int IDENTITY_LENGTH = 16;
@@ -58,6 +62,12 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	private final String proposal;
 
 	private final RegisteredLockManager member;
+
+	/** Whether the server should have the script, so that its digest is enough. */
+	private boolean isCached;
+
+	/** Counts the calls of the script and the withdrawals. */
+	private long requests;
 
 	ScriptNodeSetRegistry(ServerConnection connection, String run, RegisteredLockManager member) {
 		this.connection = connection;
@@ -77,15 +87,34 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
 	private CompletionStage<RegisteredPeers> evaluate(String identity, String text) {
 		try {
-			return this.connection
-				.evaluate(SOURCE, new String[] { IDENTITY_KEY, PEERS_KEY + this.member.namespace() }, identity,
-						this.member.id(), text, Long.toString(this.member.lifetime().toMillis()),
-						LEGACY_PEERS_KEY + this.member.namespace(), this.connection.usesRollCall() ? "1" : "0")
+			return runScript(identity, this.member.id(), text, Long.toString(this.member.lifetime().toMillis()),
+					LEGACY_PEERS_KEY + this.member.namespace(), this.connection.usesRollCall() ? "1" : "0")
 				.thenApply(this::read);
 		}
 		catch (RuntimeException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
+	}
+
+	/**
+	 * Sends the source only with the first call, and again if the server has dropped it.
+	 * A call is not repeated once another request has followed it, because it would then
+	 * undo a withdrawal or a newer registration.
+	 */
+	private CompletionStage<List<Object>> runScript(String... arguments) {
+		String[] keys = { IDENTITY_KEY, PEERS_KEY + this.member.namespace() };
+		long request = ++this.requests;
+		if (!this.isCached) {
+			this.isCached = true;
+			return this.connection.evaluate(SOURCE, keys, arguments);
+		}
+		return this.connection.evaluateCached(DIGEST, keys, arguments).exceptionallyCompose((failure) -> {
+			Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+			boolean isMissing = cause instanceof RedisNoScriptException;
+			this.isCached &= !isMissing;
+			return (isMissing && request == this.requests) ? runScript(arguments)
+					: CompletableFuture.failedFuture(failure);
+		});
 	}
 
 	private RegisteredPeers read(List<Object> answer) {
@@ -139,6 +168,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
 	@Override
 	public void withdraw() {
+		this.requests++;
 		try {
 			this.connection.remove(PEERS_KEY + this.member.namespace(), this.member.id());
 			this.connection.remove(LEGACY_PEERS_KEY + this.member.namespace(), this.member.id());

@@ -14,6 +14,9 @@ public interface ServerConnection {
 	 */
 	CompletionStage<List<Object>> evaluate(String script, String[] keys, String... arguments);
 
+	/** Like {@link #evaluate}, for a script that the server has in its cache. */
+	CompletionStage<List<Object>> evaluateCached(String digest, String[] keys, String... arguments);
+
 	/** Removes a field of a hash, without waiting for an answer. */
 	void remove(String key, String field);
 

@@ -77,7 +77,8 @@ public final class LeaseScript {
 			.replaceAll((line) -> Matcher.quoteReplacement(read(line.group(1))));
 	}
 
-	private static String sha1(String source) {
+	/** Returns the digest by which Redis knows a script. */
+	public static String sha1(String source) {
 		try {
 			byte[] digest = MessageDigest.getInstance("SHA-1").digest(source.getBytes(StandardCharsets.UTF_8));
 			return HexFormat.of().formatHex(digest);

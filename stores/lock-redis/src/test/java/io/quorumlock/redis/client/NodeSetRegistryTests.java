@@ -153,6 +153,27 @@ class NodeSetRegistryTests {
 	}
 
 	@Test
+	void registrationSendsItsScriptOnlyWhenTheServerLacksIt() {
+		try (Instance instance = new Instance("one", SHORT_LIFETIME, 0)) {
+			instance.start();
+			instance.awaitConnected(0);
+			this.redis.configResetstat();
+			awaitRegistrations();
+			assertThat(this.redis.info("commandstats")).doesNotContain("cmdstat_eval:");
+			this.redis.scriptFlush();
+			awaitRegistrations();
+			assertThat(this.redis.info("commandstats")).contains("cmdstat_eval:");
+		}
+	}
+
+	private void awaitRegistrations() {
+		for (int i = 0; i < 2; i++) {
+			this.redis.del(PEERS);
+			Await.until("it has registered again", () -> this.redis.exists(PEERS), (seen) -> seen == 1);
+		}
+	}
+
+	@Test
 	void restartedServerIsKnownAgain() {
 		try (Instance instance = new Instance("one", 0)) {
 			instance.start();
