@@ -68,6 +68,10 @@
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-aspectj</artifactId>
 		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-data-jpa</artifactId>
+		</dependency>
 
 		<!-- Runtime -->
 		<dependency>
@@ -194,6 +198,7 @@
 				<contestant />
 				<stores />
 				<fault />
+				<baseline />
 				<rounds />
 				<seconds />
 				<publish>false</publish>
@@ -218,8 +223,7 @@
 										<argument>-Dcontestant=${contestant}</argument>
 										<argument>-Dstores=${stores}</argument>
 										<argument>-Dfault=${fault}</argument>
-										<!-- The contestants of a workload are started together, and take turns -->
-										<argument>-Djmh.ignoreLock=true</argument>
+										<argument>-Dbaseline=${baseline}</argument>
 										<argument>-Drounds=${rounds}</argument>
 										<argument>-Dseconds=${seconds}</argument>
 										<argument>-Dpublish=${publish}</argument>

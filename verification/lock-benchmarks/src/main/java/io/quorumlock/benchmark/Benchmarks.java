@@ -1,15 +1,20 @@
 package io.quorumlock.benchmark;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.faults.Faults;
 import io.quorumlock.benchmark.footprint.Footprint;
+import io.quorumlock.benchmark.load.Turns;
 import io.quorumlock.benchmark.overload.Overloads;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
-import io.quorumlock.benchmark.versions.VersionComparison;
+import io.quorumlock.benchmark.transaction.Transactions;
+import io.quorumlock.benchmark.versions.LibraryVersion;
 import org.slf4j.LoggerFactory;
+
+import org.springframework.util.Assert;
 
 /**
  * Measures calls within one process, and this library side by side with others. System
@@ -19,6 +24,8 @@ final class Benchmarks {
 
 	/** Measures only the sections of the page "faults" that are about overload. */
 	private static final String OVERLOAD = "overload";
+
+	private static final String TRANSACTIONS = "transactions";
 
 	private Benchmarks() {
 	}
@@ -48,9 +55,8 @@ final class Benchmarks {
 		if (everything || !benchmark.isEmpty()) {
 			SingleCalls.run(benchmark, report);
 		}
-		if (workloads.equals("mark")) {
-			VersionComparison.run(Integer.parseInt(property("rounds", "7")),
-					Double.parseDouble(property("seconds", "1.5")), report);
+		if (workloads.equals(TRANSACTIONS)) {
+			Transactions.run(property("stores", ""), turns(), report);
 		}
 		else if (workloads.equals("sizes")) {
 			Sizes.run(report);
@@ -65,14 +71,19 @@ final class Benchmarks {
 			Overloads.run(Field.selected(), report);
 		}
 		else if (everything || !workloads.isEmpty()) {
-			SideBySide.run(workloads, Integer.parseInt(property("rounds", "3")),
-					Double.parseDouble(property("seconds", "1.5")), report);
+			SideBySide.run(workloads, turns(), report);
 		}
+	}
+
+	private static Turns turns() {
+		return new Turns(Integer.parseInt(property("rounds", "7")),
+				Duration.ofMillis((long) (1000 * Double.parseDouble(property("seconds", "1")))));
 	}
 
 	private static Report report(String workloads) {
 		ResultPage page = switch (workloads) {
 			case "faults", OVERLOAD -> ResultPage.FAULTS;
+			case TRANSACTIONS -> ResultPage.TRANSACTIONS;
 			case "sizes" -> ResultPage.SIZES;
 			case "footprint" -> ResultPage.FOOTPRINT;
 			default -> ResultPage.SIDE_BY_SIDE;
@@ -80,7 +91,10 @@ final class Benchmarks {
 		Path target = Path.of(property("target", "target")).resolve(page.file());
 		Path published = Path.of(property("results", "verification/lock-benchmarks/results")).resolve(page.file());
 		boolean publish = List.of("", "true").contains(System.getProperty("publish", "false"));
-		boolean isPartial = workloads.equals(OVERLOAD) || (page == ResultPage.SIDE_BY_SIDE && !workloads.isEmpty())
+		Assert.isTrue(!publish || LibraryVersion.baseline().isEmpty(), "Leave out either -Dpublish or -Dbaseline");
+		boolean isPartial = workloads.equals(OVERLOAD)
+				|| (page == ResultPage.TRANSACTIONS && !property("stores", "").isEmpty())
+				|| (page == ResultPage.SIDE_BY_SIDE && !workloads.isEmpty())
 				|| (workloads.equals("faults") && Field.selected() == Field.MONGODB_AND_ETCD);
 		Report report = new Report(publish ? List.of(target, published) : List.of(target), page.head(),
 				publish && isPartial);

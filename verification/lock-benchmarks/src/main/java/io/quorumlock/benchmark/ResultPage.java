@@ -3,9 +3,13 @@ package io.quorumlock.benchmark;
 import io.quorumlock.benchmark.faults.Faults;
 import io.quorumlock.benchmark.footprint.Footprint;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
+import io.quorumlock.benchmark.transaction.Transactions;
 
 /** The pages in the folder {@code results}. */
 enum ResultPage {
+
+	TRANSACTIONS("transactions.md", "A transaction under each kind of lock", " -Dworkloads=transactions",
+			Transactions.METHOD),
 
 	SIDE_BY_SIDE("side-by-side.md", "Speed beside other libraries", "", SideBySide.METHOD),
 

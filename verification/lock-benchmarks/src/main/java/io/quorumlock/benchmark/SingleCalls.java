@@ -13,7 +13,7 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 /** Runs the JMH benchmarks that measure a single call of this library. */
 final class SingleCalls {
 
-	private static final String TITLE = "Redis, PostgreSQL and a store in memory, single calls of Quorum Lock";
+	private static final String TITLE = "Redis and a store in memory, single calls of Quorum Lock";
 
 	private static final String NOTE = """
 			These rows are JMH benchmarks of Quorum Lock alone, each with its own warm-up and rounds. The store in
@@ -44,10 +44,7 @@ final class SingleCalls {
 					"Redis, about 1 ms away: from a release until a waiting instance has the lock"),
 			Map.entry("HandOverBenchmark.ping", "For comparison: a `PING` to that Redis after the same pause"),
 			Map.entry("ReplicaBenchmark.confirmed", "Redis: a locked call that a replica has to confirm"),
-			Map.entry("ReplicaBenchmark.unconfirmed", "Redis: a locked call that does not wait for the replica"),
-			Map.entry("TransactionBenchmark.fenced", "PostgreSQL: a fenced transaction with one update under a lock"),
-			Map.entry("TransactionBenchmark.plain", "PostgreSQL: that transaction under a lock, without fencing"),
-			Map.entry("TransactionBenchmark.withoutLock", "For comparison: that transaction without a lock"));
+			Map.entry("ReplicaBenchmark.unconfirmed", "Redis: a locked call that does not wait for the replica"));
 
 	private SingleCalls() {
 	}
@@ -58,11 +55,9 @@ final class SingleCalls {
 	 */
 	static void run(String selection, Report report) throws RunnerException {
 		Map<String, Map<String, List<Double>>> rows = new LinkedHashMap<>();
-		for (RunResult result : new Runner(new OptionsBuilder().include(selection)
-			.exclude("\\.sidebyside\\.")
-			.addProfiler(GCProfiler.class)
-			.shouldFailOnError(true)
-			.build()).run()) {
+		for (RunResult result : new Runner(
+				new OptionsBuilder().include(selection).addProfiler(GCProfiler.class).shouldFailOnError(true).build())
+			.run()) {
 			String name = result.getParams().getBenchmark().replaceFirst(".*\\.(\\w+\\.\\w+)", "$1");
 			rows.put(CALLS.getOrDefault(name, "Another call") + " (`" + name + "`)",
 					Map.of("Median time [ns]", List.of(result.getPrimaryResult().getStatistics().getPercentile(50))));

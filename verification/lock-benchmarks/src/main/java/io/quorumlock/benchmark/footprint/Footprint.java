@@ -7,12 +7,14 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
 
 import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.Rounds;
 import io.quorumlock.benchmark.footprint.Service.Start;
+import io.quorumlock.benchmark.versions.LibraryVersion;
 import io.quorumlock.testkit.PostgresDatabase;
 
 import org.springframework.util.FileSystemUtils;
@@ -55,19 +57,25 @@ public final class Footprint {
 		Path project = Files.createTempDirectory("footprint");
 		try (PostgresDatabase database = PostgresDatabase.create()) {
 			FileSystemUtils.copyRecursively(Path.of(System.getProperty("footprint")), project);
-			Build none = new Build("Without locks", project, "none");
-			List<Build> builds = List.of(none, new Build("ShedLock", project, "shedlock"),
-					new Build("Quorum Lock, light starter", project, "light"),
-					new Build("Quorum Lock, full starter", project, "full"));
+			List<Build> builds = builds(project);
 			measure(builds, rounds, database.url());
 			report.fact("ShedLock", System.getProperty("shedlock.version"));
 			report.fact("Rounds", Integer.toString(rounds));
 			report.add("\n## Starting a service on PostgreSQL\n"
-					+ Report.table(COLUMNS, builds.stream().map((build) -> row(build, none))));
+					+ Report.table(COLUMNS, builds.stream().map((build) -> row(build, builds.get(0)))));
 		}
 		finally {
 			FileSystemUtils.deleteRecursively(project);
 		}
+	}
+
+	/** Returns the builds, of which the first is the one that the others add to. */
+	private static List<Build> builds(Path project) throws IOException {
+		Build light = new Build("Quorum Lock, light starter", project, "light");
+		Optional<LibraryVersion> baseline = LibraryVersion.baseline();
+		return baseline.isPresent() ? List.of(light.with(baseline.get()), light)
+				: List.of(new Build("Without locks", project, "none"), new Build("ShedLock", project, "shedlock"),
+						light, new Build("Quorum Lock, full starter", project, "full"));
 	}
 
 	private static void measure(List<Build> builds, int rounds, String url) throws IOException {
@@ -83,28 +91,28 @@ public final class Footprint {
 		}
 	}
 
-	private static List<String> row(Build build, Build none) {
+	private static List<String> row(Build build, Build first) {
 		List<Path> added = build.service()
 			.jars()
 			.stream()
-			.filter((jar) -> !none.service().jars().contains(jar))
+			.filter((jar) -> !first.service().jars().contains(jar))
 			.toList();
-		Rounds seconds = compare(build, none, (own, base) -> (own.millis() - base.millis()) / 1000.0);
-		Rounds percent = compare(build, none, (own, base) -> 100.0 * own.millis() / base.millis() - 100);
+		Rounds seconds = compare(build, first, (own, base) -> (own.millis() - base.millis()) / 1000.0);
+		Rounds percent = compare(build, first, (own, base) -> 100.0 * own.millis() / base.millis() - 100);
 		return List.of(build.name(), Integer.toString(added.size()),
 				format("%.1f", added.stream().mapToLong((jar) -> jar.toFile().length()).sum() / 1e6),
-				format("%,.0f", compare(build, none, (own, base) -> own.classes() - base.classes()).median()),
-				format("%.0f", compare(build, none, (own, base) -> own.definitions() - base.definitions()).median()),
-				format("%.1f", compare(build, none, (own, base) -> (own.bytes() - base.bytes()) / 1e6).median()),
-				format("%.1f", compare(build, none, (own, base) -> own.millis() / 1000.0).median()),
-				build.equals(none) ? "0" : withQuartiles("%.1f (%.1f to %.1f)", seconds),
-				build.equals(none) ? "0" : withQuartiles("%.0f (%.0f to %.0f)", percent));
+				format("%,.0f", compare(build, first, (own, base) -> own.classes() - base.classes()).median()),
+				format("%.0f", compare(build, first, (own, base) -> own.definitions() - base.definitions()).median()),
+				format("%.1f", compare(build, first, (own, base) -> (own.bytes() - base.bytes()) / 1e6).median()),
+				format("%.1f", compare(build, first, (own, base) -> own.millis() / 1000.0).median()),
+				build.equals(first) ? "0" : withQuartiles("%.1f (%.1f to %.1f)", seconds),
+				build.equals(first) ? "0" : withQuartiles("%.0f (%.0f to %.0f)", percent));
 	}
 
 	/** Computes a figure from the two starts of each round. */
-	private static Rounds compare(Build build, Build none, ToDoubleBiFunction<Start, Start> figure) {
+	private static Rounds compare(Build build, Build first, ToDoubleBiFunction<Start, Start> figure) {
 		return new Rounds(IntStream.range(0, build.starts().size())
-			.mapToObj((round) -> figure.applyAsDouble(build.starts().get(round), none.starts().get(round)))
+			.mapToObj((round) -> figure.applyAsDouble(build.starts().get(round), first.starts().get(round)))
 			.toList());
 	}
 
@@ -120,6 +128,11 @@ public final class Footprint {
 
 		Build(String name, Path project, String profile) throws IOException {
 			this(name, Service.build(project, profile), new ArrayList<>());
+		}
+
+		Build with(LibraryVersion version) {
+			return new Build(version.label(),
+					new Service(this.service.classes(), version.replaceIn(this.service.jars())), new ArrayList<>());
 		}
 
 	}

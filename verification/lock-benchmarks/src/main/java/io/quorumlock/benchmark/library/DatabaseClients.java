@@ -3,8 +3,6 @@ package io.quorumlock.benchmark.library;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.concurrent.locks.Lock;
 
 import javax.sql.DataSource;
@@ -12,8 +10,6 @@ import javax.sql.DataSource;
 import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.jdbc.JdbcLocks;
 import io.quorumlock.quorum.QuorumLockManager;
-import net.javacrumbs.shedlock.core.LockConfiguration;
-import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.provider.jdbctemplate.JdbcTemplateLockProvider;
 
 import org.springframework.integration.jdbc.lock.DefaultLockRepository;
@@ -72,19 +68,25 @@ public final class DatabaseClients {
 
 	static LockClient shedLock(String url) {
 		HikariDataSource pool = pool(url);
+		return client(shedLockOn(pool)::acquire, pool::close);
+	}
+
+	/** Returns ShedLock on the pool of an application, which stays open. */
+	public static LockClient shedLockOn(DataSource pool) {
 		JdbcTemplate template = new JdbcTemplate(pool);
 		template.execute(SHEDLOCK_TABLE);
 		JdbcTemplateLockProvider provider = new JdbcTemplateLockProvider(template);
-		return client((name) -> {
-			SimpleLock lock = provider
-				.lock(new LockConfiguration(Instant.now(), name, Duration.ofSeconds(30), Duration.ZERO))
-				.orElseThrow(() -> new IllegalStateException("Lock '" + name + "' is taken"));
-			return lock::unlock;
-		}, pool::close);
+		return new ShedLockClient(provider, () -> {
+		});
 	}
 
 	static LockClient springIntegration(String url) {
 		HikariDataSource pool = pool(url);
+		return client(springIntegrationOn(pool)::acquire, pool::close);
+	}
+
+	/** Returns Spring Integration on the pool of an application, which stays open. */
+	public static LockClient springIntegrationOn(DataSource pool) {
 		new JdbcTemplate(pool).execute(REGISTRY_TABLE);
 
 		JdbcLockRegistry registry = new JdbcLockRegistry(lockRepository(pool));
@@ -92,7 +94,8 @@ public final class DatabaseClients {
 			Lock lock = registry.obtain(name);
 			lock.lockInterruptibly();
 			return lock::unlock;
-		}, pool::close);
+		}, () -> {
+		});
 	}
 
 	private static HikariDataSource pool(String url) {

@@ -16,19 +16,19 @@ import org.springframework.integration.redis.util.RedisLockRegistry;
 public enum Library {
 
 	/** This library. */
-	QUORUM_LOCK("Quorum Lock", true, true, QuorumLockClient::new),
+	QUORUM_LOCK("Quorum Lock", false, QuorumLockClient::new),
 
 	/** The commands that a lock needs at least. */
-	RAW("Raw commands", true, false, RawClient::new),
+	RAW("Raw commands", false, RawClient::new),
 
 	/** Redisson; on several nodes its deprecated {@code RedissonRedLock}. */
-	REDISSON("Redisson", true, true, RedissonLockClient::new),
+	REDISSON("Redisson", false, RedissonLockClient::new),
 
 	/** ShedLock. */
-	SHED_LOCK("ShedLock", false, false, ShedLockClient::onRedis),
+	SHED_LOCK("ShedLock", false, ShedLockClient::onRedis),
 
 	/** The lock registry of Spring Integration. */
-	SPRING_INTEGRATION("Spring Integration", false, true, SpringIntegrationClient::new),
+	SPRING_INTEGRATION("Spring Integration", false, SpringIntegrationClient::new),
 
 	/** This library on a database. */
 	QUORUM_LOCK_JDBC("Quorum Lock", DatabaseClients::quorumLock),
@@ -56,29 +56,18 @@ public enum Library {
 
 	private final String title;
 
-	private final boolean quorum;
-
-	private final boolean waiting;
-
 	private final boolean database;
 
 	@SuppressWarnings("ImmutableEnumChecker")
 	private final Function<List<String>, LockClient> connector;
 
 	Library(String title, Function<String, LockClient> connector) {
-		this.title = title;
-		this.quorum = false;
-		this.waiting = true;
-		this.database = true;
-		// The address of a replica set contains commas, at which it has been split
-		this.connector = (parts) -> connector.apply(String.join(",", parts));
+		this(title, true, (addresses) -> connector.apply(addresses.get(0)));
 	}
 
-	Library(String title, boolean quorum, boolean waiting, Function<List<String>, LockClient> connector) {
+	Library(String title, boolean database, Function<List<String>, LockClient> connector) {
 		this.title = title;
-		this.quorum = quorum;
-		this.waiting = waiting;
-		this.database = false;
+		this.database = database;
 		this.connector = connector;
 	}
 
@@ -88,22 +77,6 @@ public enum Library {
 	 */
 	public String title() {
 		return this.title;
-	}
-
-	/**
-	 * Whether a majority of several nodes can grant a lock.
-	 * @return {@code false} if only one node is used
-	 */
-	public boolean hasQuorum() {
-		return this.quorum;
-	}
-
-	/**
-	 * Whether a caller can wait for a lock that is taken.
-	 * @return {@code false} if it is refused at once
-	 */
-	public boolean canWait() {
-		return this.waiting;
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.quorumlock.benchmark.library;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
@@ -22,9 +23,14 @@ final class QuorumLockClient implements LockClient {
 	 * This class also runs on released versions, in which this internal method returns a
 	 * type of another package. A direct call could not be linked there.
 	 */
-	private static final Method SHARE = ClassUtils.getMethod(QuorumLockManager.class, "share", Lease.class);
+	private static final Method SHARE = Objects
+		.requireNonNull(ReflectionUtils.findMethod(QuorumLockManager.class, "share", Lease.class));
 
 	private static final Method LEAVE = ClassUtils.getMethod(SHARE.getReturnType(), "leave");
+
+	static {
+		ReflectionUtils.makeAccessible(SHARE);
+	}
 
 	private final QuorumLockManager manager;
 

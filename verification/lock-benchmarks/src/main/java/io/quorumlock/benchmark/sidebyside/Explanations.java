@@ -1,5 +1,7 @@
 package io.quorumlock.benchmark.sidebyside;
 
+import io.quorumlock.benchmark.load.Turns;
+
 /** The texts that explain the method, and the tables of the workloads. */
 final class Explanations {
 
@@ -8,6 +10,8 @@ final class Explanations {
 			libraries of a table run in JVMs of their own and take turns on the same servers, round after round.
 			Compare figures only within a table. To measure one table again, add the option that stands above it
 			to the command.
+
+			""" + Turns.WARM_UP + """
 
 			- A figure is the median of the rounds, with the smallest and the largest value in brackets.
 			- **Locks per second** counts how often all threads together have acquired and released a lock.
@@ -32,6 +36,12 @@ final class Explanations {
 			uses its deprecated `RedissonRedLock`.
 			""";
 
+	private static final String PAUSE = """
+			Few applications take locks in a tight loop. After a pause, the threads of a library have to be woken,
+			and a release has no next request with which it could travel. **Processor time** is what all Java
+			threads of the application use for one lock and its pause. It does not include the store.
+			""";
+
 	private static final String HOT = """
 			If many threads of one instance want the same lock, Quorum Lock passes the lock from thread to thread
 			within the instance, instead of calling Redis each time. ShedLock is missing because its callers
@@ -40,16 +50,16 @@ final class Explanations {
 
 	private static final String PERMITS = """
 			Three threads may hold the lock at a time. Quorum Lock passes a permit from thread to thread within an
-			instance, as it does with an ordinary lock. The last row shows version 0.3, which searches for a free
+			instance, as it does with an ordinary lock. The second row shows version 0.3, which searches for a free
 			permit in another way. The benchmark builds that version from the Git history.
 			""";
 
 	private static final String READ_WRITE = """
-			A writer holds the lock for 0.1 ms, and a reader releases it at once. Each round is four times as long
-			as in the other tables, because writers are rare. With Quorum Lock, the readers of an instance share
-			one grant of the store. Much of the difference to Redisson's `RReadWriteLock` arises because
-			Redisson's writers wait for seconds while the readers keep overlapping, so that most of its threads
-			stand still.
+			A writer holds the lock for 0.1 ms, and a reader releases it at once. The two times are those of the
+			writers alone. Each round is four times as long as in the other tables, because writers are rare. With
+			Quorum Lock, the readers of an instance share one grant of the store. Much of the difference to
+			Redisson's `RReadWriteLock` arises because Redisson's writers wait for seconds while the readers keep
+			overlapping, so that most of its threads stand still.
 			""";
 
 	private static final String HELD = """
@@ -84,6 +94,7 @@ final class Explanations {
 	static String of(Workload workload) {
 		return switch (workload) {
 			case FAR -> FAR;
+			case PAUSE -> PAUSE;
 			case HOT -> HOT;
 			case PERMITS -> PERMITS;
 			case READ_WRITE -> READ_WRITE;

@@ -2,66 +2,82 @@ package io.quorumlock.benchmark.sidebyside;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.library.Library;
-import org.jspecify.annotations.Nullable;
+import io.quorumlock.benchmark.load.Store;
+import io.quorumlock.benchmark.versions.LibraryVersion;
 
 /**
  * The work that each contestant does.
  */
 enum Workload {
 
-	FAR("Redis, 1 thread, distinct keys, 1 ms round trip", 1),
+	FAR(Store.REDIS, Access.DISTINCT, 1, true),
 
-	FAR_32("Redis, 32 threads, distinct keys, 1 ms round trip", 32),
+	FAR_32(Store.REDIS, Access.DISTINCT, 32, true),
 
-	NEAR("Redis, 1 thread, distinct keys, loopback", 1),
+	NEAR(Store.REDIS, Access.DISTINCT, 1, false),
 
-	NEAR_32("Redis, 32 threads, distinct keys, loopback", 32),
+	NEAR_32(Store.REDIS, Access.DISTINCT, 32, false),
 
-	HOT("Redis, 16 threads on one key, loopback", 16),
+	PAUSE(Store.REDIS, Access.PAUSED, 1, false),
 
-	INSTANCES("Redis, 4 instances × 4 threads on one key, loopback", 16),
+	HOT(Store.REDIS, Access.ONE_KEY, 16, false),
 
-	PERMITS("Redis, 4 instances × 4 threads on 3 permits, loopback", 16),
+	INSTANCES(Store.REDIS, Access.INSTANCES, 16, false),
 
-	READ_WRITE("Redis, 4 instances × 8 threads on one read-write lock, 1 write in 100, 1 ms round trip", 32),
+	PERMITS(Store.REDIS, Access.PERMITS, 16, false),
 
-	HELD("Redis, memory of held locks", 1),
+	READ_WRITE(Store.REDIS, Access.READ_WRITE, 32, true),
 
-	DATABASE_FAR("PostgreSQL, 1 thread, distinct keys, 1 ms round trip", 1),
+	HELD(Store.REDIS, Access.HELD, 1, false),
 
-	DATABASE_FAR_32("PostgreSQL, 32 threads, distinct keys, 1 ms round trip", 32),
+	DATABASE_FAR(Store.POSTGRESQL, Access.DISTINCT, 1, true),
 
-	DATABASE("PostgreSQL, 1 thread, distinct keys, loopback", 1),
+	DATABASE_FAR_32(Store.POSTGRESQL, Access.DISTINCT, 32, true),
 
-	DATABASE_32("PostgreSQL, 32 threads, distinct keys, loopback", 32),
+	DATABASE(Store.POSTGRESQL, Access.DISTINCT, 1, false),
 
-	MARIADB("MariaDB, 1 thread, distinct keys, loopback", 1),
+	DATABASE_32(Store.POSTGRESQL, Access.DISTINCT, 32, false),
 
-	MARIADB_32("MariaDB, 32 threads, distinct keys, loopback", 32),
+	DATABASE_PAUSE(Store.POSTGRESQL, Access.PAUSED, 1, false),
 
-	MONGODB("MongoDB, single server, 1 thread, distinct keys, loopback", 1),
+	MARIADB(Store.MARIADB, Access.DISTINCT, 1, false),
 
-	MONGODB_32("MongoDB, single server, 32 threads, distinct keys, loopback", 32),
+	MARIADB_32(Store.MARIADB, Access.DISTINCT, 32, false),
 
-	REPLICA_SET("MongoDB, replica set of three, 1 thread, distinct keys, loopback", 1),
+	MARIADB_PAUSE(Store.MARIADB, Access.PAUSED, 1, false),
 
-	REPLICA_SET_32("MongoDB, replica set of three, 32 threads, distinct keys, loopback", 32),
+	MONGODB(Store.MONGODB, Access.DISTINCT, 1, false),
 
-	ETCD("etcd, one member, 1 thread, distinct keys, loopback", 1),
+	MONGODB_32(Store.MONGODB, Access.DISTINCT, 32, false),
 
-	ETCD_32("etcd, one member, 32 threads, distinct keys, loopback", 32);
+	REPLICA_SET(Store.REPLICA_SET, Access.DISTINCT, 1, false),
 
-	private final String title;
+	REPLICA_SET_32(Store.REPLICA_SET, Access.DISTINCT, 32, false),
+
+	ETCD(Store.ETCD, Access.DISTINCT, 1, false),
+
+	ETCD_32(Store.ETCD, Access.DISTINCT, 32, false);
+
+	private static final int QUORUM = 5;
+
+	private static final LibraryVersion VERSION_0_3 = LibraryVersion.released("0.3");
+
+	private final Store store;
+
+	private final Access access;
 
 	private final int threads;
 
-	Workload(String title, int threads) {
-		this.title = title;
+	private final boolean isFar;
+
+	Workload(Store store, Access access, int threads, boolean isFar) {
+		this.store = store;
+		this.access = access;
 		this.threads = threads;
+		this.isFar = isFar;
 	}
 
 	String id() {
@@ -73,128 +89,82 @@ enum Workload {
 	}
 
 	String title() {
-		return this.title;
+		String work = switch (this.access) {
+			case DISTINCT -> ((this.threads == 1) ? "1 thread" : this.threads + " threads") + ", distinct keys";
+			case PAUSED -> "1 thread that pauses for 2 ms between its locks";
+			case ONE_KEY -> "16 threads on one key";
+			case INSTANCES -> "4 instances × 4 threads on one key";
+			case PERMITS -> "4 instances × 4 threads on 3 permits";
+			case READ_WRITE -> "4 instances × 8 threads on one read-write lock, 1 write in 100";
+			case HELD -> "memory of held locks";
+		};
+		String distance = this.isFar ? ", 1 ms round trip" : ", loopback";
+		return this.store.title() + ", " + work + ((this == HELD) ? "" : distance);
+	}
+
+	Store store() {
+		return this.store;
+	}
+
+	Access access() {
+		return this.access;
 	}
 
 	int threads() {
 		return this.threads;
 	}
 
-	int instances() {
-		return (this == INSTANCES || this == PERMITS || this == READ_WRITE) ? 4 : 1;
-	}
-
 	boolean isFar() {
-		return this == FAR || this == FAR_32 || this == DATABASE_FAR || this == DATABASE_FAR_32 || this == READ_WRITE;
-	}
-
-	boolean isOnDatabase() {
-		return name().startsWith("DATABASE") || isOnMariaDb();
-	}
-
-	boolean isOnMongoDb() {
-		return name().startsWith("MONGODB") || name().startsWith("REPLICA_SET");
-	}
-
-	boolean isOnEtcd() {
-		return name().startsWith("ETCD");
-	}
-
-	/** Whether the workload needs {@link RecordServers}. */
-	boolean isOnRecords() {
-		return isOnMongoDb() || isOnEtcd();
-	}
-
-	/** Returns the server program that has to be installed, if there is one. */
-	Optional<String> program() {
-		if (isOnRecords()) {
-			return Optional.of(isOnEtcd() ? "etcd" : "mongod");
-		}
-		return isOnMariaDb() ? Optional.of("mariadbd") : Optional.empty();
-	}
-
-	boolean isOnMariaDb() {
-		return name().startsWith("MARIADB");
+		return this.isFar;
 	}
 
 	/**
-	 * Whether all threads want the same lock.
-	 */
-	boolean isContended() {
-		return this == HOT || instances() > 1;
-	}
-
-	int permits() {
-		return (this == PERMITS) ? 3 : 1;
-	}
-
-	/**
-	 * Whether the table shows the ratio of each rate to that of the second contestant.
-	 */
-	boolean hasRatios() {
-		return isOnDatabase() || isOnRecords() || this == PERMITS || this == READ_WRITE;
-	}
-
-	/**
-	 * All libraries that can do the work, on five nodes and on one.
+	 * Returns all libraries that can do the work. The first is this library, and the last
+	 * is the one to which the others are related.
 	 */
 	List<Contestant> contestants() {
-		if (this == PERMITS) {
+		return switch (this.store) {
+			case REDIS -> onRedis();
+			case POSTGRESQL -> onOneNode(Library.QUORUM_LOCK_JDBC, Library.ADVISORY_LOCK,
+					Library.SPRING_INTEGRATION_JDBC, Library.SHED_LOCK_JDBC);
+			case MARIADB -> onOneNode(Library.QUORUM_LOCK_JDBC, Library.SHED_LOCK_JDBC);
+			case MONGODB, REPLICA_SET -> onOneNode(Library.QUORUM_LOCK_MONGODB, Library.SHED_LOCK_MONGODB);
+			case ETCD -> onOneNode(Library.QUORUM_LOCK_ETCD, Library.JETCD);
+		};
+	}
+
+	private List<Contestant> onRedis() {
+		Contestant ours = new Contestant(Library.QUORUM_LOCK, 1);
+		Contestant oursOnFive = new Contestant(Library.QUORUM_LOCK, QUORUM);
+		Contestant redisson = new Contestant(Library.REDISSON, 1);
+		Contestant redissonOnFive = new Contestant(Library.REDISSON, QUORUM);
+		Contestant registry = new Contestant(Library.SPRING_INTEGRATION, 1);
+		Contestant shedLock = new Contestant(Library.SHED_LOCK, 1);
+		return switch (this.access) {
+			case DISTINCT -> List.of(ours, oursOnFive, new Contestant(Library.RAW, 1),
+					new Contestant(Library.RAW, QUORUM), redisson, redissonOnFive, registry, shedLock);
+			case PAUSED -> List.of(ours, redisson, registry, shedLock);
+			case ONE_KEY, INSTANCES -> List.of(ours, oursOnFive, registry, redissonOnFive, redisson);
 			// Version 0.3 was the first with permits, and searched for them in another
 			// way
-			return List.of(new Contestant(Library.QUORUM_LOCK, 1), new Contestant(Library.REDISSON, 1),
-					new Contestant(Library.QUORUM_LOCK, 1, "0.3"));
-		}
-		if (this == READ_WRITE) {
-			return onOneNode(Library.QUORUM_LOCK, Library.REDISSON);
-		}
-		if (isOnMongoDb()) {
-			return onOneNode(Library.QUORUM_LOCK_MONGODB, Library.SHED_LOCK_MONGODB);
-		}
-		if (isOnEtcd()) {
-			return onOneNode(Library.QUORUM_LOCK_ETCD, Library.JETCD);
-		}
-		if (isOnMariaDb()) {
-			return onOneNode(Library.QUORUM_LOCK_JDBC, Library.SHED_LOCK_JDBC);
-		}
-		if (isOnDatabase()) {
-			return onOneNode(Library.QUORUM_LOCK_JDBC, Library.ADVISORY_LOCK, Library.SHED_LOCK_JDBC,
-					Library.SPRING_INTEGRATION_JDBC);
-		}
-		List<Library> libraries = Stream.of(Library.values())
-			.filter((library) -> !library.isOnDatabase())
-			.filter((library) -> library.canWait() || !(isContended() || this == HELD))
-			.toList();
-		return Stream.concat(libraries.stream()
+			case PERMITS -> List.of(ours, new Contestant(Library.QUORUM_LOCK, 1, VERSION_0_3), redisson);
+			case READ_WRITE -> List.of(ours, redisson);
 			// Redisson takes a quarter of an hour to hold as many on five nodes
-			.filter((library) -> library.hasQuorum() && !(this == HELD && library == Library.REDISSON))
-			.map((library) -> new Contestant(library, Nodes.COUNT)),
-				libraries.stream().map((library) -> new Contestant(library, 1)))
-			.toList();
+			case HELD -> List.of(ours, oursOnFive, registry, redisson);
+		};
 	}
 
 	private static List<Contestant> onOneNode(Library... libraries) {
 		return Stream.of(libraries).map((library) -> new Contestant(library, 1)).toList();
 	}
 
-	/**
-	 * A library on some nodes.
-	 *
-	 * @param library the library
-	 * @param nodes the number of nodes
-	 * @param release a released version of this library, or {@code null} for the version
-	 * on the class path
-	 */
-	record Contestant(Library library, int nodes, @Nullable String release) {
+	/** How the threads of a workload use their locks. */
+	enum Access {
 
-		Contestant(Library library, int nodes) {
-			this(library, nodes, null);
-		}
+		DISTINCT, PAUSED, ONE_KEY, INSTANCES, PERMITS, READ_WRITE, HELD;
 
-		String label() {
-			String title = this.library.title() + ((this.release != null) ? " " + this.release : "");
-			return this.library.isOnDatabase() ? title
-					: title + ((this.nodes == 1) ? ", 1 server" : ", " + this.nodes + " servers");
+		int instances() {
+			return (this == INSTANCES || this == PERMITS || this == READ_WRITE) ? 4 : 1;
 		}
 
 	}

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import io.quorumlock.testkit.Project;
 
 /** Builds a released version from the history of the repository. */
-public final class ReleasedVersion {
+final class ReleasedVersion {
 
 	private ReleasedVersion() {
 	}
@@ -16,7 +16,7 @@ public final class ReleasedVersion {
 	 * Returns the path of a jar with the version's core and its stores for Redis and
 	 * databases. The jar is built only once.
 	 */
-	public static String jar(String version) {
+	static String jar(String version) {
 		ProcessBuilder script = new ProcessBuilder(Project.ROOT.resolve("src/release/released").toString(), version,
 				System.getProperty("target", "target"), "core", "redis", "jdbc")
 			.redirectError(ProcessBuilder.Redirect.INHERIT);

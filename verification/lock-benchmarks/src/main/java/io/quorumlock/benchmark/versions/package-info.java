@@ -1,5 +1,5 @@
 /**
- * This version side by side with the last release. Begin with {@link VersionComparison}.
+ * Earlier versions of this library, for comparisons. Begin with {@link LibraryVersion}.
  */
 @NullMarked
 package io.quorumlock.benchmark.versions;

@@ -17,8 +17,11 @@ class PublishedWorkloadTests {
 	void tableHasItsHeadingNoteAndFirstRow(Workload workload) throws IOException {
 		String page = Files.readString(Project.ROOT.resolve("verification/lock-benchmarks/results/side-by-side.md"))
 			.replaceAll("round trip was [\\d.]+ ms", "round trip was 1.00 ms");
-		assertThat(page).contains("\n## " + workload.title() + "\n\n" + SideBySide.note(workload, 1) + "\n| Library |",
-				"--- |\n| " + workload.contestants().get(0).label() + " |");
+		assertThat(page)
+			.contains(
+					"\n## " + workload.title() + "\n\n"
+							+ SideBySide.note(workload, "The measured round trip was 1.00 ms.") + "\n| Library |",
+					"--- |\n| " + workload.contestants().get(0).label() + " |");
 	}
 
 }

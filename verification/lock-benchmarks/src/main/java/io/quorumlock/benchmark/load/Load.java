@@ -1,0 +1,30 @@
+package io.quorumlock.benchmark.load;
+
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * The threads of one contestant in one table, connected to their servers.
+ *
+ * @param callers one for each thread
+ * @param pause how long each thread rests between two calls
+ * @param connections closes what the callers use, and fails if their work was wrong
+ */
+public record Load(List<Caller> callers, Duration pause, Runnable connections) {
+
+	/** How many keys a thread takes in turn, unless all threads use the same key. */
+	public static final int KEYS = 16;
+
+	/** The calls of one thread. */
+	public interface Caller {
+
+		/**
+		 * Makes a call.
+		 * @param key a number below {@link #KEYS}
+		 * @return whether its duration counts for the percentiles
+		 */
+		boolean call(int key) throws InterruptedException;
+
+	}
+
+}

@@ -1,0 +1,103 @@
+package io.quorumlock.benchmark.sidebyside;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import io.quorumlock.benchmark.library.Library;
+import io.quorumlock.benchmark.library.LockClient;
+import io.quorumlock.benchmark.load.Load;
+import io.quorumlock.benchmark.load.LoadRunner;
+import io.quorumlock.benchmark.sidebyside.Workload.Access;
+
+import org.springframework.util.Assert;
+
+/**
+ * The program of a contestant that acquires and releases locks, and does nothing else.
+ */
+final class BareLocks {
+
+	private static final Duration PAUSE = Duration.ofMillis(2);
+
+	private static final int PERMITS = 3;
+
+	private static final int CALLS_PER_WRITE = 100;
+
+	/** A writer stays for a moment, so that an overlap would be noticed. */
+	private static final long WRITE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
+
+	/** Keeps the keys apart from those of the other contestants on the same server. */
+	private final String prefix = ProcessHandle.current().pid() + "-";
+
+	private final String sharedKey = this.prefix + "hot";
+
+	private final AtomicInteger holders = new AtomicInteger();
+
+	private final Occupants occupants = new Occupants();
+
+	private BareLocks() {
+	}
+
+	/** Serves what {@link #task} returns. */
+	public static void main(String[] arguments) {
+		LoadRunner.serve((task) -> new BareLocks().connect(Access.valueOf(task.get(0)), Integer.parseInt(task.get(1)),
+				Library.valueOf(task.get(2)), task.subList(3, task.size())));
+	}
+
+	static List<String> task(Access access, int threads, Library library, List<String> addresses) {
+		return Stream.concat(Stream.of(access.name(), Integer.toString(threads), library.name()), addresses.stream())
+			.toList();
+	}
+
+	private Load connect(Access access, int threads, Library library, List<String> addresses) {
+		List<LockClient> clients = Stream.generate(() -> library.connect(addresses)).limit(access.instances()).toList();
+		List<Load.Caller> callers = IntStream.range(0, threads)
+			.mapToObj((thread) -> caller(access, clients.get(thread % clients.size()), thread))
+			.toList();
+		return new Load(callers, (access == Access.PAUSED) ? PAUSE : Duration.ZERO,
+				() -> clients.forEach(LockClient::close));
+	}
+
+	private Load.Caller caller(Access access, LockClient client, int thread) {
+		List<String> keys = IntStream.range(0, Load.KEYS).mapToObj((key) -> this.prefix + thread + "-" + key).toList();
+		// A thread makes the same sequence of reads and writes with each library
+		SplittableRandom random = new SplittableRandom(thread);
+		return switch (access) {
+			case DISTINCT, PAUSED -> (key) -> {
+				client.acquire(keys.get(key)).run();
+				return true;
+			};
+			case ONE_KEY, INSTANCES -> (key) -> hold(client.acquire(this.sharedKey), 1);
+			case PERMITS -> (key) -> hold(client.acquire(this.sharedKey, PERMITS), PERMITS);
+			case READ_WRITE -> (key) -> readOrWrite(client, random.nextInt(CALLS_PER_WRITE) == 0);
+			case HELD -> throw new IllegalArgumentException("HeldLocks measures the memory");
+		};
+	}
+
+	/** Counts the holders, because the figures of a broken lock are worth nothing. */
+	private boolean hold(Runnable release, int permits) {
+		Assert.state(this.holders.incrementAndGet() <= permits, "Too many threads held the same lock");
+		this.holders.decrementAndGet();
+		release.run();
+		return true;
+	}
+
+	/** Only the durations of the writes are of interest. */
+	private boolean readOrWrite(LockClient client, boolean isWriter) throws InterruptedException {
+		Runnable release = isWriter ? client.acquireToWrite(this.sharedKey) : client.acquireToRead(this.sharedKey);
+		if (isWriter) {
+			this.occupants.write(() -> LockSupport.parkNanos(WRITE_NANOS));
+		}
+		else {
+			this.occupants.read(Thread::onSpinWait);
+		}
+		release.run();
+		return isWriter;
+	}
+
+}
