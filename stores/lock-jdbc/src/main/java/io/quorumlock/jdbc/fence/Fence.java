@@ -164,11 +164,6 @@ public final class Fence {
 		return this.waitModes;
 	}
 
-	/** Returns the URL of a connection, which may contain a password. */
-	static String url(Connection connection) throws SQLException {
-		return String.valueOf(connection.getMetaData().getURL());
-	}
-
 	boolean namesSchema() {
 		return this.prefix.contains(".");
 	}

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quorumlock.jdbc.store.ConnectionUrls;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.PlainSql;
 import io.quorumlock.jdbc.store.PostgresDriver;
@@ -67,7 +68,7 @@ public final class FenceBlockerFinder {
 		this.fence = fence;
 		this.waiting = waiting;
 		this.dialect = dialect;
-		this.url = Fence.url(waiting);
+		this.url = ConnectionUrls.of(waiting);
 	}
 
 	/** Returns whether a statement has exceeded a query timeout or a lock timeout. */
@@ -120,7 +121,8 @@ public final class FenceBlockerFinder {
 	 */
 	public List<String> possible(Connection connection, Duration waited) throws SQLException {
 		// A router may have led another connection to another database
-		if (this.dialect == Dialect.H2 || !withoutOptions(Fence.url(connection)).equals(withoutOptions(this.url))) {
+		if (this.dialect == Dialect.H2
+				|| !withoutOptions(ConnectionUrls.of(connection)).equals(withoutOptions(this.url))) {
 			return List.of();
 		}
 		return (this.dialect == Dialect.POSTGRESQL)

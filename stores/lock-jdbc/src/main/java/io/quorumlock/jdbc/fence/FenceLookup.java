@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.function.IntSupplier;
 
 import io.quorumlock.jdbc.fence.FenceTable.Access;
+import io.quorumlock.jdbc.store.ConnectionUrls;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.Schema;
@@ -53,7 +54,7 @@ final class FenceLookup {
 			throws SQLException {
 		this.connection = connection;
 		this.dialect = dialect;
-		this.url = Fence.url(connection);
+		this.url = ConnectionUrls.of(connection);
 		this.waitModes = waitModes;
 		int dot = prefix.indexOf('.');
 		this.name = prefix.substring(dot + 1) + "fence";

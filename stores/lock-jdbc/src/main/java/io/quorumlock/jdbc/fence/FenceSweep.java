@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
+import io.quorumlock.jdbc.store.ConnectionUrls;
 import io.quorumlock.jdbc.store.Dialect;
 import org.jspecify.annotations.Nullable;
 
@@ -64,7 +65,7 @@ public final class FenceSweep {
 	 */
 	public Step step(Connection connection) throws SQLException {
 		try (SweptTable table = new SweptTable(connection, this.fence.lookup(connection).sql(this.schema),
-				this.fence.waitModes().avoidsPinning(Fence.url(connection)))) {
+				this.fence.waitModes().avoidsPinning(ConnectionUrls.of(connection)))) {
 			table.open();
 			FencePages claimed = this.pages;
 			if (claimed != null && moveClaim(table, this.page)) {

@@ -8,6 +8,7 @@ import java.sql.Statement;
 import java.util.List;
 
 import io.quorumlock.jdbc.fence.Fence.State;
+import io.quorumlock.jdbc.store.ConnectionUrls;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.PlainSql;
@@ -67,7 +68,7 @@ record FenceTableCheck(Fence fence, String table, Connection connection, Dialect
 		String savepoint = sql.startsWith("savepoint") ? sql.substring(0, sql.indexOf(';') + 1) : "";
 		String own = sql.substring(savepoint.length()).replace("lock_fence", this.table);
 		boolean isLimitedOnPostgres = this.dialect == Dialect.POSTGRESQL && this.seconds > 0;
-		String url = isLimitedOnPostgres ? Fence.url(this.connection) : "";
+		String url = isLimitedOnPostgres ? ConnectionUrls.of(this.connection) : "";
 		boolean clientLimits = isLimitedOnPostgres
 				&& this.fence.waitModes().limitsOnClient(url, this.connection, this.state, this.seconds);
 		boolean serverLimits = isLimitedOnPostgres && !clientLimits;

@@ -5,6 +5,7 @@ import java.sql.SQLException;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
+import io.quorumlock.jdbc.store.ConnectionUrls;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,7 +67,7 @@ public final class FenceTables {
 
 	/** The table to try without asking the database first. */
 	@Nullable FenceTable usual(Connection connection) throws SQLException {
-		String url = Fence.url(connection);
+		String url = ConnectionUrls.of(connection);
 		synchronized (this) {
 			return (!this.varied && this.usual != null && this.usual.url().equals(url)) ? this.usual : null;
 		}
