@@ -7,9 +7,10 @@
  * application.
  * <p>
  * A Spring application publishes all events, including the routine ones, in their order
- * on the thread {@code lock-events}. If you need an event immediately, define a bean that
- * implements {@link LockListener}. The library calls that bean on the thread on which the
- * event occurs.
+ * on the thread {@code lock-events}. An event that closely follows another one may wait
+ * there for 10 ms. If you need an event immediately, define a bean that implements
+ * {@link LockListener}. The library calls that bean on the thread on which the event
+ * occurs.
  * <p>
  * With Spring Boot Actuator, the library also publishes audit events of these types:
  * <ul>

@@ -79,8 +79,9 @@ final class FaultResults {
 			- On Redis, Quorum Lock served all calls in %s s, and ShedLock in %s s. Spring Integration took %s s.
 			  Redisson took %s s, and %s calls failed.
 			- On MongoDB, Quorum Lock served all calls in %s s, and ShedLock in %s s.
-			- On etcd, the burst was more than Quorum Lock could serve within its default wait time of 5 s, so %s calls
-			  failed. With etcd's own lock, the calls could wait for a minute, and all were served in %s s.
+			- On etcd, Quorum Lock served all calls in %s s, and in %s s with a round trip of 50 ms. That needs most of
+			  both processors, so calls can exceed the default wait time of 5 s on a busy machine. With etcd's own lock,
+			  the calls could wait for a minute, and all were served in %s s.
 
 			The kind of machine and the versions were the same as for the failures, and `-Dworkloads=overload`
 			measures only this section.
@@ -123,17 +124,15 @@ final class FaultResults {
 		}
 		Table first = this.file.table("Burst" + OVERLOADED);
 		Table second = this.file.table("Burst" + SECOND);
-		ResultsPage.require(second.number("Quorum Lock, etcd", FAILED) > 0, "the burst on etcd was too large");
-		ResultsPage.require(Math.abs(second.number("Quorum Lock, etcd", DURATION) - 5) < 1.5,
-				"the calls ended at about the default wait time");
+		Table distant = this.file.table("MongoDB and etcd in a distant burst");
 		return OVERLOAD.formatted(servedAll(first, "Quorum Lock, PostgreSQL"),
 				first.cell("ShedLock, PostgreSQL", DURATION), failed(first, "ShedLock, PostgreSQL"),
 				failed(first, "Spring Integration, PostgreSQL"), failed(first, "`pg_advisory_lock`"),
 				servedAll(first, "Quorum Lock, 1 Redis"), servedAll(first, "ShedLock, Redis"),
 				servedAll(first, "Spring Integration, Redis"), first.cell("Redisson `RLock`", DURATION),
 				failed(first, "Redisson `RLock`"), servedAll(second, "Quorum Lock, MongoDB"),
-				servedAll(second, "ShedLock, MongoDB"), failed(second, "Quorum Lock, etcd"),
-				servedAll(second, "etcd lease"));
+				servedAll(second, "ShedLock, MongoDB"), servedAll(second, "Quorum Lock, etcd"),
+				servedAll(distant, "Quorum Lock, etcd"), servedAll(second, "etcd lease"));
 	}
 
 	/** Returns the seconds that a library needed for a burst in which no call failed. */

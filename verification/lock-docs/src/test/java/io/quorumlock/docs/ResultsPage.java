@@ -26,7 +26,8 @@ final class ResultsPage {
 	}
 
 	static String text() {
-		return String.join("\n", INTRODUCTION, SpeedResults.text(), FaultResults.text(), FootprintResults.text());
+		return String.join("\n", INTRODUCTION, TransactionResults.text(), SpeedResults.text(), FaultResults.text(),
+				FootprintResults.text());
 	}
 
 	/** Returns a table in Markdown, whose columns after the given number are figures. */

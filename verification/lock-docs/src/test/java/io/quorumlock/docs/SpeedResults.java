@@ -4,12 +4,13 @@ import java.util.ArrayList;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 import io.quorumlock.docs.ResultFile.Table;
 
 /**
- * The section of {@link ResultsPage} on speed.
+ * The section of {@link ResultsPage} on the speed of the bare lock.
  */
 final class SpeedResults {
 
@@ -35,12 +36,11 @@ final class SpeedResults {
 			new Store("etcd, one member", "etcd", "", LOCAL, List.of("jetcd")));
 
 	private static final String TEXT = """
-			## Speed
+			## The bare lock
 
-			The tables show how many locks one instance acquires and releases per second, so higher is better. No two
-			threads want the same lock. A *distant* store is a network round trip of 1 ms away, and a *local* store is
-			reached without any delay. Redis is a single server, `pg_advisory_lock` is PostgreSQL's own lock, and jetcd
-			uses etcd's own lock.
+			The tables show how many locks one instance acquires and releases per second in a loop that does nothing
+			else, so higher is better. No two threads want the same lock. Redis is a single server, `pg_advisory_lock`
+			is PostgreSQL's own lock, and jetcd uses etcd's own lock.
 
 			%s
 			%s
@@ -58,8 +58,12 @@ final class SpeedResults {
 			four instances of four threads on one lock in a local Redis, it reached %s locks per second, Spring
 			Integration %s and Redisson %s.
 
-			Each figure is the median of a few short rounds, which often differ by a quarter or more. A small difference
-			therefore means little, and the ratios for a local store depend on the machine.
+			Few applications take locks in a tight loop. In the next table, one thread pauses for 2 ms between its
+			locks, with a local store. The processor time is that of the application, and lower is better.
+
+			%s
+			Each figure is the median of several short rounds, which often differ by a quarter or more. A small
+			difference therefore means little, and the ratios for a local store depend on the machine.
 
 			%s""";
 
@@ -80,17 +84,33 @@ final class SpeedResults {
 		return TEXT.formatted(table(main, ALL), ratios(REDIS) + ratios(POSTGRES), table(OTHERS, LOCAL),
 				defeats(Stream.concat(main.stream(), OTHERS.stream()).toList()), contended.cell(REDIS.row(OURS), RATE),
 				contended.cell(REDIS.row("Spring Integration"), RATE), contended.cell(REDIS.row("Redisson"), RATE),
-				ResultsPage.source(this.file, versions));
+				afterPauses(List.of(REDIS, POSTGRES, OTHERS.get(0))), ResultsPage.source(this.file, versions));
 	}
 
 	private String table(List<Store> stores, List<Load> loads) {
+		return table(stores, loads.stream().map((load) -> load.threads() + ", " + load.distance()).toList(),
+				(store, library) -> loads.stream()
+					.map((load) -> measured(store, load).cell(store.row(library), RATE))
+					.toList());
+	}
+
+	private String afterPauses(List<Store> stores) {
+		List<String> figures = List.of("Median time [ms]", "Processor time [µs]");
+		return table(stores, figures, (store, library) -> {
+			Table table = this.file.table(store.name() + ", 1 thread that pauses for 2 ms between its locks, loopback");
+			return figures.stream().map((figure) -> table.cell(store.row(library), figure)).toList();
+		});
+	}
+
+	private static String table(List<Store> stores, List<String> headings,
+			BiFunction<Store, String, List<String>> cells) {
 		List<String> columns = new ArrayList<>(List.of("Store", "Library"));
-		loads.forEach((load) -> columns.add(load.threads() + ", " + load.distance()));
+		columns.addAll(headings);
 		List<List<String>> rows = new ArrayList<>();
 		for (Store store : stores) {
 			for (String library : Stream.concat(Stream.of(OURS), store.peers().stream()).toList()) {
 				List<String> row = new ArrayList<>(List.of(store.name(), library.replace(OURS, "**" + OURS + "**")));
-				loads.forEach((load) -> row.add(measured(store, load).cell(store.row(library), RATE)));
+				row.addAll(cells.apply(store, library));
 				rows.add(row);
 			}
 		}
