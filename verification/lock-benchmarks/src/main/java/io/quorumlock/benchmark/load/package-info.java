@@ -1,6 +1,5 @@
 /**
- * Measures how fast threads in other JVMs make calls. {@link Turns} decides who runs
- * when, and {@link LoadRunner} runs the threads.
+ * Measures how fast threads in other JVMs make calls. Begin with {@link Turns}.
  */
 @NullMarked
 package io.quorumlock.benchmark.load;
