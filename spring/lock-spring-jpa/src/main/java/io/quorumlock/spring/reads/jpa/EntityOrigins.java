@@ -12,7 +12,6 @@ import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.quorumlock.jdbc.store.ConnectionUrls;
 import org.hibernate.SessionEventListener;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -199,7 +198,7 @@ final class EntityOrigins implements SessionEventListener {
 
 		static Database of(Connection connection) throws SQLException {
 			// A lazy proxy knows the name only after it has connected
-			String url = ConnectionUrls.of(connection);
+			String url = String.valueOf(connection.getMetaData().getURL());
 			return new Database(PARAMETERS.split(url, 2)[0], connection.getCatalog());
 		}
 
