@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.quorumlock.jdbc.store.ConnectionUrls;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.PlainSql;
 import io.quorumlock.jdbc.store.PostgresDriver;
+import io.quorumlock.node.connection.ConnectionUrls;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -9,10 +9,10 @@ import java.util.Locale;
 import java.util.function.IntSupplier;
 
 import io.quorumlock.jdbc.fence.FenceTable.Access;
-import io.quorumlock.jdbc.store.ConnectionUrls;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.Schema;
+import io.quorumlock.node.connection.ConnectionUrls;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,8 +5,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
-import io.quorumlock.jdbc.store.ConnectionUrls;
 import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.node.connection.ConnectionUrls;
 import org.jspecify.annotations.Nullable;
 
 /**

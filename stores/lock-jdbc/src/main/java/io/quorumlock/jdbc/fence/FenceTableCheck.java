@@ -8,11 +8,11 @@ import java.sql.Statement;
 import java.util.List;
 
 import io.quorumlock.jdbc.fence.Fence.State;
-import io.quorumlock.jdbc.store.ConnectionUrls;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.PlainSql;
 import io.quorumlock.jdbc.store.PrimaryKeyCheck;
+import io.quorumlock.node.connection.ConnectionUrls;
 
 /**
  * The fence check of one transaction in one table of the {@link Fence}. It runs

@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-import io.quorumlock.jdbc.store.ConnectionUrls;
+import io.quorumlock.node.connection.ConnectionUrls;
 import org.jspecify.annotations.Nullable;
 
 /**

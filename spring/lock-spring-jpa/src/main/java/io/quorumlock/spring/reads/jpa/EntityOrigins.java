@@ -12,6 +12,7 @@ import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.quorumlock.node.connection.ConnectionUrls;
 import org.hibernate.SessionEventListener;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -198,7 +199,7 @@ final class EntityOrigins implements SessionEventListener {
 
 		static Database of(Connection connection) throws SQLException {
 			// A lazy proxy knows the name only after it has connected
-			String url = String.valueOf(connection.getMetaData().getURL());
+			String url = ConnectionUrls.of(connection);
 			return new Database(PARAMETERS.split(url, 2)[0], connection.getCatalog());
 		}
 

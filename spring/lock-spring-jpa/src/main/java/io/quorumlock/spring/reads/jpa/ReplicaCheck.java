@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.node.connection.ConnectionUrls;
 import io.quorumlock.spring.reads.jpa.EntityOrigins.Database;
 import org.hibernate.ConnectionReleaseMode;
 import org.hibernate.engine.jdbc.connections.spi.ConnectionProvider;
@@ -113,8 +114,7 @@ final class ReplicaCheck {
 
 	/** Such a replica need not have {@code read_only} set. */
 	private static boolean isSentToReplica(Connection connection) throws SQLException {
-		return REPLICATION.matcher(String.valueOf(connection.getMetaData().getURL())).lookingAt()
-				&& connection.isReadOnly();
+		return REPLICATION.matcher(ConnectionUrls.of(connection)).lookingAt() && connection.isReadOnly();
 	}
 
 	private static boolean isReplica(Connection connection) throws SQLException {

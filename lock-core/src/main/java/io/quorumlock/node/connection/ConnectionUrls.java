@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.store;
+package io.quorumlock.node.connection;
 
 import java.sql.Connection;
 import java.sql.SQLException;
