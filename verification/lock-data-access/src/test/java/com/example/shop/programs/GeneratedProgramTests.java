@@ -134,6 +134,18 @@ class GeneratedProgramTests {
 		check(Setting.HIDDEN_REPLICA, Generator::withReplica, PROGRAMS_OF_SETTING);
 	}
 
+	/**
+	 * The replica lacks a new entity that only a {@code mappedBy} collection has linked.
+	 */
+	@Test
+	@Tag("slow")
+	void entityThatIsMissingFromAHiddenReplicaIsNotTakenForDeleted() {
+		try (Site site = Site.start(Setting.HIDDEN_REPLICA)) {
+			Verdict verdict = Verdict.of(Generator.withReplica(site, 1798790513481L));
+			assertThat(verdict.faults()).as("%s", verdict).isEmpty();
+		}
+	}
+
 	private void check(Setting setting, BiFunction<Site, Long, Program> generator, int programs) {
 		try (Site site = Site.start(setting)) {
 			check((seed) -> generator.apply(site, seed), programs);

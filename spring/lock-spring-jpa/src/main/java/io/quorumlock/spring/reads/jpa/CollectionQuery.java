@@ -114,11 +114,16 @@ record CollectionQuery(RefreshContext refresh, CollectionPersister role, Hiberna
 			removed.addAll(elements.keys(before));
 			removed.removeAll(elements.keys(taken));
 		}
+		// A replica may lack a new element that only the collection has linked so far
+		List<EntityKey> missing = removed.stream()
+			.filter((each) -> this.refresh.changes().get(each) == Part.DELETION)
+			.toList();
 		this.refresh.history().sources().add(this.refresh, owner, this.role.getRole(), tables(), (sameTables) -> {
 			Map<EntityKey, List<Element>> found = read(List.of(collection), before.size() + FURTHER_ROWS, true);
 			List<Element> rows = (found != null) ? found.getOrDefault(collection.owner(), List.of()) : List.of();
 			if (found != null && (elements.isSame(before, collection.withoutOwn(rows))
-					|| (!removed.isEmpty() && !Collections.disjoint(removed, elements.keys(rows))))) {
+					|| (!removed.isEmpty() && !Collections.disjoint(removed, elements.keys(rows)))
+					|| missing.stream().anyMatch((each) -> EntityQuery.finds(this.refresh, each)))) {
 				return Finding.WRONG;
 			}
 			return rows.isEmpty() && !taken.isEmpty() ? Finding.NOTHING : Finding.RIGHT;
