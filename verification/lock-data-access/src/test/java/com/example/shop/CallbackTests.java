@@ -290,6 +290,28 @@ class CallbackTests extends OwnShopCase {
 	}
 
 	@Test
+	void newEntityThatDecryptsInPlaceIsWarnedOfOnlyIfItsRowChangesWhileItIsReadOnly() {
+		Runnable create = () -> {
+			given("delete from file");
+			Patient patient = new Patient();
+			patient.id = 1;
+			transaction(() -> this.entities.persist(patient));
+			transaction(() -> patient.text = "Abc");
+			session().setReadOnly(patient, true);
+		};
+		Runnable read = () -> locked(() -> see(find(Patient.class, 1).text));
+		assertUnnoticed(() -> {
+			create.run();
+			read.run();
+		});
+		assertThat(run(true, () -> {
+			create.run();
+			otherHolder("update file set text = 'Bcde'");
+			read.run();
+		}).warnings()).singleElement().asString().contains("a read-only");
+	}
+
+	@Test
 	void plainTextThatEqualsTheCipherTextOfANewEntityIsAPendingChange() {
 		assertWarnedWith("Cde:null:6", () -> {
 			given("delete from file");

@@ -135,7 +135,13 @@ final class CallbackEffect {
 	/** Returns whether the callbacks have turned the first value into the second one. */
 	boolean turned(StoredValueComparator values, EntityAttribute attribute, @Nullable Object raw,
 			@Nullable Object result) {
-		return hasChanged(values, attribute) && values.isSame(attribute.type(), attribute.in(this.before), raw)
+		return hasChanged(values, attribute) && turnedInAnyCallback(values, attribute, raw, result);
+	}
+
+	/** Returns the same, even if only the callbacks of a flush have done so. */
+	boolean turnedInAnyCallback(StoredValueComparator values, EntityAttribute attribute, @Nullable Object raw,
+			@Nullable Object result) {
+		return differs(values, attribute) && values.isSame(attribute.type(), attribute.in(this.before), raw)
 				&& values.isSame(attribute.type(), attribute.in(this.after), result);
 	}
 

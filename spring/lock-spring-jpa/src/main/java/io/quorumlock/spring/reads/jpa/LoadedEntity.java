@@ -147,6 +147,12 @@ final class LoadedEntity {
 	 */
 	private boolean isWorkOfListener(EntityAttribute attribute, @Nullable Object stored) {
 		StoredValueComparator exact = this.values.exact();
+		// A read-only entity has no loaded state, which would show what a flush has
+		// written
+		if (this.effect != null && this.entry.isReadOnly()
+				&& this.effect.turnedInAnyCallback(exact, attribute, stored, loaded(attribute))) {
+			return true;
+		}
 		return (this.effect != null && this.effect.turned(exact, attribute, stored, loaded(attribute)))
 				|| (this.refresh.shared().callbacks(this.type).beforeLoad() && wrote(Part.ROW)
 						&& !attribute.type().isAssociationType()
