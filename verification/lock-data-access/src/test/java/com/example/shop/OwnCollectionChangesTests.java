@@ -7,7 +7,9 @@ import java.util.List;
 
 import com.example.shop.model.Animal;
 import com.example.shop.model.Cart;
+import com.example.shop.model.Category;
 import com.example.shop.model.Keeper;
+import com.example.shop.model.Label;
 import com.example.shop.model.Lesson;
 import com.example.shop.model.Line;
 import com.example.shop.model.Pupil;
@@ -17,6 +19,8 @@ import org.hibernate.Hibernate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /** A lock keeps what the request itself has done to a collection. */
 class OwnCollectionChangesTests extends ShopCase {
@@ -38,6 +42,38 @@ class OwnCollectionChangesTests extends ShopCase {
 			Hibernate.initialize(cart.lines);
 			locked(() -> see(cart.lines.size()));
 		});
+	}
+
+	@Test
+	void queuedAdditionOfAStoredChildIsTakenBack() {
+		assertUnnoticed(() -> {
+			addAndRemove(course().openLessons, find(Lesson.class, 1));
+			locked(() -> see(course().openLessons.size()));
+		});
+	}
+
+	@Test
+	void queuedAdditionOfAStoredLinkIsTakenBack() {
+		assertUnnoticed(() -> {
+			Label label = find(Label.class, 1);
+			addAndRemove(label.categories, find(Category.class, 1));
+			locked(() -> see(label.categories.size()));
+		});
+	}
+
+	@Test
+	void queuedAdditionThatWasTakenBackDoesNotHideTheSameAdditionOfAnotherHolder() {
+		assertThat(assertRefreshed(() -> {
+			addAndRemove(course().openLessons, find(Lesson.class, 2));
+			otherHolder("update lesson set done = false where id = 2");
+			locked(() -> see(course().openLessons.size()));
+		})).containsExactly("2");
+	}
+
+	private <T> void addAndRemove(List<T> list, T element) {
+		list.add(element);
+		assertThat(Hibernate.isInitialized(list)).as("whether the addition has loaded the list").isFalse();
+		transaction(() -> list.removeAll(List.of(element)));
 	}
 
 	@Test

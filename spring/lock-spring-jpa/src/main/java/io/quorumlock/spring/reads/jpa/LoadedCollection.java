@@ -191,6 +191,9 @@ final class LoadedCollection {
 				return stored == (added > removed) || (restricted && !stored);
 			}
 		}
+		if (stored && !before && wrote(element, this.refresh.history().queuedAdditionTo(this.collection))) {
+			return !this.refresh.isChanged(element, restricted ? Part.ROW : Part.FOREIGN_KEY);
+		}
 		return before == stored || (restricted && !stored && ownLink > 0);
 	}
 

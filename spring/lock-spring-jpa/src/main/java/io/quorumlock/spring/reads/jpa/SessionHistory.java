@@ -286,8 +286,24 @@ final class SessionHistory implements Serializable {
 			if (role != null && each.collection().wasInitialized() && baseline(each.collection()) == null) {
 				setBaseline(each.collection(),
 						new Baseline(rows(each, role), this.time, true, HibernateFilters.of(this.session, role)));
+				if (role.getElementType().isEntityType()) {
+					noteQueuedAdditions(each);
+				}
 			}
 		}
+	}
+
+	private void noteQueuedAdditions(Filled filled) {
+		for (Object element : filled.queued()) {
+			EntityKey key = new StoredValueComparator(this.session, null).keyOf(element);
+			if (key != null) {
+				wrote(key, queuedAdditionTo(filled.collection()));
+			}
+		}
+	}
+
+	Change queuedAdditionTo(PersistentCollection<?> collection) {
+		return new QueuedAddition(entry(collection));
 	}
 
 	private @Nullable Object rows(Filled filled, CollectionPersister role) {
@@ -340,6 +356,14 @@ final class SessionHistory implements Serializable {
 
 	/** How often a list has linked an element when it was last written. */
 	record Repetition(Link link, int times) implements Change {
+
+	}
+
+	/**
+	 * An addition to a collection that was not loaded yet. The load merges it with the
+	 * rows, so nothing tells whether the rows had the element too.
+	 */
+	private record QueuedAddition(CollectionEntry collection) implements Change {
 
 	}
 
