@@ -11,6 +11,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.Phaser;
+import java.util.stream.Stream;
 
 import com.example.bank.Teller.Way;
 import io.quorumlock.log.WarnOnce;
@@ -25,8 +26,10 @@ import io.quorumlock.testkit.junit.Installed;
 import jakarta.persistence.EntityManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -87,38 +90,38 @@ class CanILoseAnUpdateTests {
 		this.instances.forEach(ConfigurableApplicationContext::close);
 	}
 
-	@Test
-	void onPostgreSql() throws Exception {
+	@TestFactory
+	Stream<DynamicTest> onPostgreSql() {
 		start(PostgresDatabase.create().url());
-		assertPublished(1, 2);
+		return published(1, 2);
 	}
 
-	@Test
+	@TestFactory
 	@Installed("mariadbd")
 	@Tag("slow")
-	void onMariaDbWithItsDefaults() throws Exception {
+	Stream<DynamicTest> onMariaDbWithItsDefaults() {
 		String url = SharedDatabases.mariaDb();
 		start(url);
-		assertPublished(3, hasSnapshotIsolationByDefault(url) ? 5 : 4);
+		return published(3, hasSnapshotIsolationByDefault(url) ? 5 : 4);
 	}
 
-	@Test
+	@TestFactory
 	@Installed("mariadbd")
 	@Tag("slow")
-	void onMariaDbWithSnapshotIsolationSwitchedOver() throws Exception {
+	Stream<DynamicTest> onMariaDbWithSnapshotIsolationSwitchedOver() {
 		String url = SharedDatabases.mariaDb();
 		boolean byDefault = hasSnapshotIsolationByDefault(url);
 		start(url, SNAPSHOT_ISOLATION + (byDefault ? "off" : "on"));
-		assertPublished(3, byDefault ? 4 : 5);
+		return published(3, byDefault ? 4 : 5);
 	}
 
-	@Test
+	@TestFactory
 	@Tag("slow")
 	@Installed("mariadbd")
-	void mariaDbWithReadCommittedIsLikePostgreSql() throws Exception {
+	Stream<DynamicTest> mariaDbWithReadCommittedIsLikePostgreSql() {
 		start(SharedDatabases.mariaDb(), SNAPSHOT_ISOLATION + "on",
 				"spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
-		assertPublished(1, 2);
+		return published(1, 2);
 	}
 
 	@Test
@@ -167,23 +170,29 @@ class CanILoseAnUpdateTests {
 				"insert into account values (1, 0)");
 	}
 
-	/** Compares with two columns of the table: without and with an outer transaction. */
-	private void assertPublished(int without, int within) throws Exception {
-		List<String> page = Files.readAllLines(Project.ROOT.resolve("src/docs/guarantees.adoc"));
-		for (String library : LIBRARIES) {
-			String[] row = page.stream()
-				.filter((line) -> line.replace("`", "").startsWith("| " + library + " | "))
-				.findFirst()
-				.orElseThrow()
-				.split(" \\| ", -1);
-			for (int choices = 0; choices < 8; choices++) {
-				Way way = new Way(library, (choices & 4) != 0, (choices & 2) != 0, (choices & 1) != 0);
-				String published = row[way.outerTransaction() ? within : without];
-				// A transaction that has read nothing has no snapshot to contradict
-				assertThat(outcome(way)).as("%s", way)
-					.isIn(COUNTED, WARNED, REFUSED)
-					.isEqualTo((published.equals(REFUSED) && !way.earlierRead()) ? WARNED : published);
-			}
+	/**
+	 * Compares each library with two columns of the table: without and with an outer
+	 * transaction.
+	 */
+	private Stream<DynamicTest> published(int without, int within) {
+		return DynamicTest.stream(LIBRARIES.stream(), (library) -> library,
+				(library) -> assertPublished(library, without, within));
+	}
+
+	private void assertPublished(String library, int without, int within) throws Exception {
+		String[] row = Files.readAllLines(Project.ROOT.resolve("src/docs/guarantees.adoc"))
+			.stream()
+			.filter((line) -> line.replace("`", "").startsWith("| " + library + " | "))
+			.findFirst()
+			.orElseThrow()
+			.split(" \\| ", -1);
+		for (int choices = 0; choices < 8; choices++) {
+			Way way = new Way(library, (choices & 4) != 0, (choices & 2) != 0, (choices & 1) != 0);
+			String published = row[way.outerTransaction() ? within : without];
+			// A transaction that has read nothing has no snapshot to contradict
+			assertThat(outcome(way)).as("%s", way)
+				.isIn(COUNTED, WARNED, REFUSED)
+				.isEqualTo((published.equals(REFUSED) && !way.earlierRead()) ? WARNED : published);
 		}
 	}
 
