@@ -26,7 +26,7 @@ class BareLocksTests {
 	@ValueSource(strings = { "0.3", "0.5", "1.0-rc1" })
 	void programAcquiresAndReleasesLocksWithARelease(String release) {
 		LibraryVersion version = LibraryVersion.released(release);
-		assertThat(version.classPath()).contains("quorum-lock-" + release + ".jar").doesNotContain("lock-core");
+		assertThat(version.classPath()).contains("quorum-lock-" + release + ".jar").doesNotContain("/lock-core");
 		lockWith(version);
 	}
 
