@@ -70,6 +70,18 @@ class OwnCollectionChangesTests extends ShopCase {
 		})).containsExactly("2");
 	}
 
+	@Test
+	void additionToTheInverseSideOfANewEntityIsTakenBack() {
+		assertUnnoticed(() -> {
+			Label label = new Label();
+			label.id = 3;
+			label.categories.add(find(Category.class, 1));
+			transaction(() -> this.entities.persist(label));
+			label.categories.clear();
+			locked(() -> see(label.categories.size()));
+		});
+	}
+
 	private <T> void addAndRemove(List<T> list, T element) {
 		list.add(element);
 		assertThat(Hibernate.isInitialized(list)).as("whether the addition has loaded the list").isFalse();

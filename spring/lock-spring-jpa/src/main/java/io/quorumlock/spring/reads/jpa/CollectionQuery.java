@@ -48,7 +48,7 @@ record CollectionQuery(RefreshContext refresh, CollectionPersister role, Hiberna
 		List<LoadedCollection> unfiltered = new ArrayList<>();
 		for (LoadedCollection each : collections) {
 			List<Element> rows = found.getOrDefault(each.owner(), List.of());
-			boolean differs = cutOff || each.differs(rows);
+			boolean differs = cutOff || (each.differs(rows) && !each.isEditedToMatch(rows));
 			if (differs && rows.isEmpty() && this.refresh.hideRowsNow(tables()) && !isTenantChosen()) {
 				outOfSight(each);
 				continue;

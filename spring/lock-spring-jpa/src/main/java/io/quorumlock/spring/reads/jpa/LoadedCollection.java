@@ -105,6 +105,15 @@ final class LoadedCollection {
 		return this.own.size() < different.size() || isRearranged(read, rows);
 	}
 
+	/**
+	 * Returns whether a possible part has an unflushed edit that makes it agree with the
+	 * rows. A {@code mappedBy} collection does not write that edit, so it needs no
+	 * warning.
+	 */
+	boolean isEditedToMatch(List<Element> rows) {
+		return !this.baseline.whole() && !this.savesEdits && this.elements.isSame(this.elements.current(), rows);
+	}
+
 	/** Compares positions, the keys of a map, and how often a list has an element. */
 	private boolean isRearranged(List<Element> read, List<Element> rows) {
 		// A many-to-one association has only one row in its join table
