@@ -116,7 +116,12 @@ final class CallbackEffect {
 	}
 
 	boolean hasChanged(StoredValueComparator values, EntityAttribute attribute) {
-		return differs(values, attribute) && (this.ofLoad == null || this.ofLoad.hasChanged(values, attribute));
+		return differs(values, attribute) && isChangedByLoad(values, attribute);
+	}
+
+	/** Returns whether a change that this effect shows is also made by a load. */
+	private boolean isChangedByLoad(StoredValueComparator values, EntityAttribute attribute) {
+		return this.ofLoad == null || this.ofLoad.hasChanged(values, attribute);
 	}
 
 	private boolean differs(StoredValueComparator values, EntityAttribute attribute) {
@@ -135,7 +140,7 @@ final class CallbackEffect {
 	/** Returns whether the callbacks have turned the first value into the second one. */
 	boolean turned(StoredValueComparator values, EntityAttribute attribute, @Nullable Object raw,
 			@Nullable Object result) {
-		return hasChanged(values, attribute) && turnedInAnyCallback(values, attribute, raw, result);
+		return turnedInAnyCallback(values, attribute, raw, result) && isChangedByLoad(values, attribute);
 	}
 
 	/** Returns the same, even if only the callbacks of a flush have done so. */
