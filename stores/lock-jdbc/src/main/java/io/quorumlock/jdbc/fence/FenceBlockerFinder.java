@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.PlainSql;
 import io.quorumlock.jdbc.store.PostgresDriver;
-import io.quorumlock.node.connection.ConnectionUrls;
+import io.quorumlock.sql.ConnectionUrls;
 import org.jspecify.annotations.Nullable;
 
 /**

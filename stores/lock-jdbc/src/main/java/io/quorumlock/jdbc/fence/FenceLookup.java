@@ -12,7 +12,7 @@ import io.quorumlock.jdbc.fence.FenceTable.Access;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.Schema;
-import io.quorumlock.node.connection.ConnectionUrls;
+import io.quorumlock.sql.ConnectionUrls;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.jdbc.store.Dialect;
-import io.quorumlock.node.connection.ConnectionUrls;
+import io.quorumlock.sql.ConnectionUrls;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,7 +12,7 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.ForeignTableException;
 import io.quorumlock.jdbc.store.PlainSql;
 import io.quorumlock.jdbc.store.PrimaryKeyCheck;
-import io.quorumlock.node.connection.ConnectionUrls;
+import io.quorumlock.sql.ConnectionUrls;
 
 /**
  * The fence check of one transaction in one table of the {@link Fence}. It runs

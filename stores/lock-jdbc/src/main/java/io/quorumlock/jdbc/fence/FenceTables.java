@@ -5,7 +5,7 @@ import java.sql.SQLException;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 
-import io.quorumlock.node.connection.ConnectionUrls;
+import io.quorumlock.sql.ConnectionUrls;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.sql.SQLException;
 import java.sql.Wrapper;
 import java.util.concurrent.atomic.AtomicReference;
 
-import io.quorumlock.node.connection.ConnectionUrls;
+import io.quorumlock.sql.ConnectionUrls;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;

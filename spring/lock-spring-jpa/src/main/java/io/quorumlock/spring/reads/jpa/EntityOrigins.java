@@ -12,7 +12,7 @@ import java.util.WeakHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.quorumlock.node.connection.ConnectionUrls;
+import io.quorumlock.sql.ConnectionUrls;
 import org.hibernate.SessionEventListener;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.SessionImplementor;

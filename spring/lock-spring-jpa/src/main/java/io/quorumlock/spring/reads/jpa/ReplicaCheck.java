@@ -8,8 +8,8 @@ import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
-import io.quorumlock.node.connection.ConnectionUrls;
 import io.quorumlock.spring.reads.jpa.EntityOrigins.Database;
+import io.quorumlock.sql.ConnectionUrls;
 import org.hibernate.ConnectionReleaseMode;
 import org.hibernate.engine.jdbc.connections.spi.ConnectionProvider;
 import org.hibernate.engine.spi.SessionImplementor;

@@ -1,4 +1,4 @@
-package io.quorumlock.node.connection;
+package io.quorumlock.sql;
 
 import java.sql.Connection;
 import java.sql.SQLException;
