@@ -70,7 +70,8 @@ public final class Race {
 
 	/**
 	 * Explores races. Each call instruments the classes anew, which takes seconds, so a
-	 * test class passes all its races at once.
+	 * test class passes all its races at once. The limit against hanging applies to each
+	 * interleaving, so the test itself should be open-ended.
 	 * @param interleavings the most interleavings to try of each race
 	 * @param races by name, the code that creates fresh objects and declares the threads,
 	 * which runs before each interleaving

@@ -13,12 +13,14 @@ import io.quorumlock.testing.Race;
 import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testing.WatchedLease;
 import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Work passes a {@link LeaderGate} while the term ends. */
+@OpenEnded
 @Tag("slow")
 class LeaderGateInterleavingTests {
 

@@ -12,6 +12,7 @@ import io.quorumlock.testing.Race;
 import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testing.SteppedTimers;
 import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +20,7 @@ import org.junit.jupiter.api.Test;
  * Callers of a {@link RelayWaiter} begin to wait while their results arrive. No timer
  * fires, so a break in the relay is a deadlock.
  */
+@OpenEnded
 @Tag("slow")
 class RelayWaiterInterleavingTests {
 

@@ -9,12 +9,14 @@ import io.quorumlock.testing.Race;
 import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testing.WatchedLease;
 import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Several threads end a {@link QuorumLease}, or hand it to the next caller. */
+@OpenEnded
 @Tag("slow")
 class QuorumLeaseInterleavingTests {
 

@@ -10,12 +10,14 @@ import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.testing.Race;
 import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Callers enter and leave a {@link LockQueue} while its lock changes hands. */
+@OpenEnded
 @Tag("slow")
 class LockQueueInterleavingTests {
 

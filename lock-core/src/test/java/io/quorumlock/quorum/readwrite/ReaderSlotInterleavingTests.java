@@ -14,6 +14,7 @@ import io.quorumlock.testing.Race;
 import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testing.WatchedLease;
 import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -23,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Readers join and leave a {@link ReaderSlot} on their own threads, and race with the
  * engine.
  */
+@OpenEnded
 @Tag("slow")
 class ReaderSlotInterleavingTests {
 
