@@ -26,8 +26,8 @@ class LibraryVersionTests {
 		Path shedLock = Path.of("/repository/shedlock-core-7.10.1.jar");
 		Path testKit = Path.of("/project/verification/lock-testkit/target/classes");
 		List<Path> present = List.of(Path.of("/project/lock-core/target/classes"), shedLock,
-				Path.of("/repository/lock-jdbc-1.0.0-SNAPSHOT.jar"), testKit,
-				Path.of("/project/spring/lock-spring-jpa/target/lock-spring-jpa-1.0.0-SNAPSHOT.jar"));
+				Path.of("/repository/lock-jdbc-0.9.1-SNAPSHOT.jar"), testKit,
+				Path.of("/project/spring/lock-spring-jpa/target/lock-spring-jpa-0.9.1-SNAPSHOT.jar"));
 		assertThat(LibraryVersion.builtIn(this.checkout).replaceIn(present)).containsExactly(core, shedLock, jdbc,
 				testKit);
 		assertThat(LibraryVersion.PRESENT.replaceIn(present)).isEqualTo(present);
