@@ -6,6 +6,8 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Wrapper;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 
 import io.quorumlock.sql.ConnectionUrls;
@@ -27,12 +29,17 @@ class ConnectionUrlsTests {
 		try (Connection one = DriverManager.getConnection(url);
 				Connection other = DriverManager.getConnection(url + "&connectTimeout=77000")) {
 			AtomicReference<Connection> target = new AtomicReference<>(one);
-			Connection wrapper = wrap((proxy, method, arguments) -> method.invoke(target.get(), arguments));
-			String first = ConnectionUrls.of(one);
-			assertThat(first).isEqualTo(one.getMetaData().getURL()).isNotSameAs(one.getMetaData().getURL());
-			assertThat(ConnectionUrls.of(wrapper)).isSameAs(first);
+			List<String> calls = new ArrayList<>();
+			Connection wrapper = wrap((proxy, method, arguments) -> {
+				calls.add(method.getName());
+				return method.invoke(target.get(), arguments);
+			});
+			assertThat(ConnectionUrls.of(one)).isEqualTo(one.getMetaData().getURL());
+			assertThat(ConnectionUrls.of(wrapper)).isEqualTo(one.getMetaData().getURL());
+			assertThat(calls).doesNotContain("getMetaData");
 			target.set(other);
 			assertThat(ConnectionUrls.of(wrapper)).contains("connectTimeout=77000");
+			assertThat(calls).containsOnlyOnce("getMetaData");
 		}
 	}
 
