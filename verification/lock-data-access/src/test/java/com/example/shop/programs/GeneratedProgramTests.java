@@ -146,6 +146,16 @@ class GeneratedProgramTests {
 		}
 	}
 
+	/** The tables outside the tenant's search path have other rows and other types. */
+	@Test
+	@Tag("slow")
+	void changedReadOnlyEntityIsComparedWithTheRowOfItsTenant() {
+		try (Site site = Site.start(Setting.SEARCH_PATH_BY_LISTENER)) {
+			Verdict verdict = Verdict.of(Generator.ofTenants(site, 1798849212224L));
+			assertThat(verdict.faults()).as("%s", verdict).isEmpty();
+		}
+	}
+
 	private void check(Setting setting, BiFunction<Site, Long, Program> generator, int programs) {
 		try (Site site = Site.start(setting)) {
 			check((seed) -> generator.apply(site, seed), programs);

@@ -302,7 +302,7 @@ final class Generator {
 	private static Step locked(Call call, long key, List<Step> steps) {
 		List<Long> keys = List.of(key);
 		return Step.block("locked " + keys + " with " + call, (run, body) -> {
-			run.prices.compareWithRows(run.shop);
+			run.prices.compareWithRows(run.site);
 			run.callLocked(call, keys, () -> run.execute(body));
 		}, steps);
 	}

@@ -131,12 +131,13 @@ final class Prices {
 		this.wrotePastContext |= !attached.stream().allMatch(entities::contains);
 	}
 
-	/** Compares the collections with their rows, as the current transaction sees them. */
-	void compareWithRows(Shop shop) {
+	/** Compares the collections with the tenant's rows, in any current transaction. */
+	void compareWithRows(Site site) {
 		if (!this.watching) {
 			return;
 		}
-		shop.entities().unwrap(Session.class).doWork((connection) -> {
+		Shop shop = site.shop();
+		shop.entities().unwrap(Session.class).doWork((connection) -> site.readAsTenant(connection, () -> {
 			try (Session fresh = shop.factory()
 				.unwrap(SessionFactory.class)
 				.withOptions()
@@ -152,7 +153,7 @@ final class Prices {
 						.anyMatch((each) -> !each.isCollection() && differs(entity, each, fresh)));
 				this.revealedTarget |= hasRevealedCustomer(shop.entities(), fresh);
 			}
-		});
+		}));
 	}
 
 	private boolean hasRevealedCustomer(EntityManager entities, Session fresh) {

@@ -91,7 +91,7 @@ record Reads(Choices choose) {
 				run.evictCollections();
 			}
 			// A pending addition can later make a part look like the whole
-			run.prices.compareWithRows(run.shop);
+			run.prices.compareWithRows(run.site);
 		}));
 	}
 

@@ -3,6 +3,7 @@ package com.example.shop.programs;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -273,6 +274,26 @@ final class Site implements AutoCloseable {
 	void enterTransactionalMethod() {
 		if (this.setting.choosesTenantInMethod()) {
 			setTenantOfTransaction();
+		}
+	}
+
+	/**
+	 * Lets a connection see the chosen tenant's rows while it reads, even if it is in no
+	 * transaction that could have chosen the tenant.
+	 */
+	void readAsTenant(Connection connection, Runnable reads) throws SQLException {
+		if (this.setLocal == null || !TENANTS.contains(this.choice.get()) || !connection.getAutoCommit()) {
+			reads.run();
+			return;
+		}
+		connection.setAutoCommit(false);
+		try (Statement statement = connection.createStatement()) {
+			statement.execute(this.setLocal.formatted(this.choice.get()));
+			reads.run();
+		}
+		finally {
+			connection.rollback();
+			connection.setAutoCommit(true);
 		}
 	}
 
