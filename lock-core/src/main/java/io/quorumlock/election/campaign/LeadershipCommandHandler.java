@@ -91,6 +91,10 @@ record LeadershipCommandHandler(Campaign campaign) {
 		if (leader.instanceId().equals(successor)) {
 			return report(CommandResult.DONE);
 		}
+		// The successor may have withdrawn while the store was asked for the leader
+		if (successor != null && !this.campaign.candidates.include(successor)) {
+			return report(CommandResult.UNKNOWN_CANDIDATE);
+		}
 		RoleMessage.StepDownRequested request = new RoleMessage.StepDownRequested(this.campaign.context.role(),
 				leader.token(), successor, cooldown, drainTimeout);
 		TermLifecycle current = this.campaign.term;
