@@ -35,7 +35,7 @@ class RecordSimulationTests {
 	void historiesBreakNothing() {
 		Simulation simulation = Simulation.run(new OnRecords(UnaryOperator.identity(), UnaryOperator.identity()),
 				Cases.seed(), HISTORIES);
-		assertThat(simulation.failures()).as(() -> SimulationTests.describe(simulation)).isEmpty();
+		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
 		// Fewer histories are run only to repeat a failure
 		if (HISTORIES >= SAMPLE) {
 			SimulationTests.requireThatFaultsHadEffects(simulation);
@@ -48,7 +48,7 @@ class RecordSimulationTests {
 		Simulation simulation = Simulation.run(
 				new OnRecords((store) -> new BehindRouters(store, 0), BehindRouters::fit), Cases.seed(),
 				Math.max(1, HISTORIES / 6));
-		assertThat(simulation.failures()).as(() -> SimulationTests.describe(simulation)).isEmpty();
+		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -61,6 +61,10 @@ class RecordSimulationTests {
 		assertThat(new Simulation(new OnRecords(UnaryOperator.identity(), mutant::focus)).run(mutant.likelySeed))
 			.as("the same history with all rules")
 			.isNull();
+	}
+
+	private static String describe(Simulation simulation) {
+		return SimulationTests.describe(simulation).replace("-Dhistories=", "-Drecord-histories=");
 	}
 
 	static final class OnRecords extends Production {
