@@ -156,6 +156,15 @@ class GeneratedProgramTests {
 		}
 	}
 
+	/** With and without the lock, the row of a removed time remains on H2. */
+	@Test
+	void rowThatHibernateHasFailedToDeleteMayBecomeVisible() {
+		try (Site site = Site.start(Setting.SHARED)) {
+			Verdict verdict = Verdict.of(Generator.quiet(site, 1798853947047L));
+			assertThat(verdict.faults()).as("%s", verdict).isEmpty();
+		}
+	}
+
 	private void check(Setting setting, BiFunction<Site, Long, Program> generator, int programs) {
 		try (Site site = Site.start(setting)) {
 			check((seed) -> generator.apply(site, seed), programs);

@@ -40,6 +40,7 @@ record Links(Attribute attribute, Attribute opposite) {
 	}
 
 	void remove(Run run, Object entity, Object collection, Object element) {
+		run.prices.removed(entity, element);
 		take(this.attribute, entity, collection, element);
 		leave(run, entity, element);
 	}

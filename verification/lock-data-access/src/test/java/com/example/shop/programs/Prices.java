@@ -1,11 +1,14 @@
 package com.example.shop.programs;
 
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
 import com.example.shop.Shop;
 import com.example.shop.model.Contract;
+import com.example.shop.model.Course;
 import com.example.shop.model.Customer;
 import jakarta.persistence.ElementCollection;
 import jakarta.persistence.EntityManager;
@@ -13,6 +16,7 @@ import org.hibernate.CacheMode;
 import org.hibernate.Hibernate;
 import org.hibernate.Session;
 import org.hibernate.SessionFactory;
+import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -29,8 +33,10 @@ import org.hibernate.proxy.HibernateProxy;
  * </ul>
  * It also watches for a read-only entity that the program has changed. Hibernate keeps no
  * record of such an entity's row, so the library warns as if another holder had written.
- * Finally, it watches for a reference that was loaded as {@code null} because the program
- * had hidden its target. Once the target is visible again, the lock fills the reference.
+ * It watches for a reference that was loaded as {@code null} because the program had
+ * hidden its target. Once the target is visible again, the lock fills the reference.
+ * Finally, it watches for a removed time whose row Hibernate has failed to delete,
+ * because the column has rounded it. The lock shows that row.
  * <p>
  * In a race, it notes whether the caller enters the lock with a change of its own.
  */
@@ -45,6 +51,8 @@ final class Prices {
 
 	private final List<Object> readOnly = new ArrayList<>();
 
+	private final List<Map.Entry<Course, Instant>> removedTimes = new ArrayList<>();
+
 	private boolean collectionDiffers;
 
 	private boolean readOnlyDiffers;
@@ -52,6 +60,8 @@ final class Prices {
 	private boolean wrotePastContext;
 
 	private boolean revealedTarget;
+
+	private boolean missedRow;
 
 	private boolean changedBeforeLock;
 
@@ -79,7 +89,7 @@ final class Prices {
 	}
 
 	boolean allowDifference() {
-		return this.wrotePastContext || this.revealedTarget;
+		return this.wrotePastContext || this.revealedTarget || this.missedRow;
 	}
 
 	/** Callbacks cannot run again on an entity that has a change which is not flushed. */
@@ -118,6 +128,12 @@ final class Prices {
 		this.changed.add(entity);
 	}
 
+	void removed(Object entity, Object element) {
+		if (entity instanceof Course course && element instanceof Instant time) {
+			this.removedTimes.add(Map.entry(course, time));
+		}
+	}
+
 	/**
 	 * Detaches an entity, and notes whether a changed one has left the context with it.
 	 */
@@ -152,8 +168,22 @@ final class Prices {
 						.stream()
 						.anyMatch((each) -> !each.isCollection() && differs(entity, each, fresh)));
 				this.revealedTarget |= hasRevealedCustomer(shop.entities(), fresh);
+				this.missedRow |= this.removedTimes.stream()
+					.anyMatch((each) -> hasMissedRow(each.getKey(), each.getValue(), fresh));
 			}
 		}));
+	}
+
+	/**
+	 * Returns whether the removal has been flushed, and the rounded time has remained.
+	 */
+	private static boolean hasMissedRow(Course course, Instant removed, Session fresh) {
+		Instant rounded = removed.plusNanos(500).truncatedTo(ChronoUnit.MICROS);
+		Course stored = fresh.find(Course.class, course.id);
+		return !rounded.equals(removed) && stored != null && stored.times.contains(rounded)
+				&& course.times instanceof PersistentCollection<?> held
+				&& held.getStoredSnapshot() instanceof Map<?, ?> flushed && !flushed.containsKey(removed)
+				&& !flushed.containsKey(rounded);
 	}
 
 	private boolean hasRevealedCustomer(EntityManager entities, Session fresh) {
