@@ -56,6 +56,7 @@
 			</plugin>
 			<plugin>
 				<!-- The compiler cannot compile the descriptor, because it requires a module that is built later -->
+				<!-- This plugin dates the descriptor in the JVM's time zone, so .mvn/jvm.config sets that zone to UTC -->
 				<groupId>org.moditect</groupId>
 				<artifactId>moditect-maven-plugin</artifactId>
 				<version>1.3.0.Final</version>
