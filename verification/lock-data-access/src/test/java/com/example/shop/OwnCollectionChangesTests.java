@@ -1,6 +1,7 @@
 package com.example.shop;
 
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -124,6 +125,18 @@ class OwnCollectionChangesTests extends ShopCase {
 			transaction(() -> course().times.add(time));
 			locked(() -> see(course().times.contains(time)));
 		});
+	}
+
+	/** The manual advises this rounding, because H2 would otherwise keep the row. */
+	@Test
+	void timeThatWasRoundedBeforeItWasAddedCanBeRemoved() {
+		assertUnnoticed(() -> {
+			Instant time = Instant.parse("2030-01-01T10:00:00.123456789Z").truncatedTo(ChronoUnit.MICROS);
+			transaction(() -> course().times.addAll(List.of(time, Instant.EPOCH)));
+			transaction(() -> course().times.remove(time));
+			locked(() -> see(course().times.size()));
+		});
+		assertThat(rows("select count(*) from course_times")).containsExactly("1");
 	}
 
 	@Test
