@@ -140,27 +140,25 @@ class GeneratedProgramTests {
 	@Test
 	@Tag("slow")
 	void entityThatIsMissingFromAHiddenReplicaIsNotTakenForDeleted() {
-		try (Site site = Site.start(Setting.HIDDEN_REPLICA)) {
-			Verdict verdict = Verdict.of(Generator.withReplica(site, 1798790513481L));
-			assertThat(verdict.faults()).as("%s", verdict).isEmpty();
-		}
+		checkSeed(Setting.HIDDEN_REPLICA, Generator::withReplica, 1798790513481L);
 	}
 
 	/** The tables outside the tenant's search path have other rows and other types. */
 	@Test
 	@Tag("slow")
 	void changedReadOnlyEntityIsComparedWithTheRowOfItsTenant() {
-		try (Site site = Site.start(Setting.SEARCH_PATH_BY_LISTENER)) {
-			Verdict verdict = Verdict.of(Generator.ofTenants(site, 1798849212224L));
-			assertThat(verdict.faults()).as("%s", verdict).isEmpty();
-		}
+		checkSeed(Setting.SEARCH_PATH_BY_LISTENER, Generator::ofTenants, 1798849212224L);
 	}
 
 	/** With and without the lock, the row of a removed time remains on H2. */
 	@Test
 	void rowThatHibernateHasFailedToDeleteMayBecomeVisible() {
-		try (Site site = Site.start(Setting.SHARED)) {
-			Verdict verdict = Verdict.of(Generator.quiet(site, 1798853947047L));
+		checkSeed(Setting.SHARED, Generator::quiet, 1798853947047L);
+	}
+
+	private void checkSeed(Setting setting, BiFunction<Site, Long, Program> generator, long seed) {
+		try (Site site = Site.start(setting)) {
+			Verdict verdict = Verdict.of(generator.apply(site, seed));
 			assertThat(verdict.faults()).as("%s", verdict).isEmpty();
 		}
 	}
