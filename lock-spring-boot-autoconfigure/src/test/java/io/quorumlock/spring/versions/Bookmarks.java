@@ -6,6 +6,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.Optional;
 
+import io.quorumlock.jdbc.fence.Fence;
+import io.quorumlock.jdbc.fence.FenceSweep;
 import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 
@@ -51,18 +53,13 @@ final class Bookmarks {
 
 	/**
 	 * Sweeps two pages of a fence table with {@link OldFenceRows}. A sweep stores its
-	 * place before each page, so the next instance goes on with the second page. It uses
-	 * reflection, because version 1.0-rc1 has the sweep in another package.
+	 * place before each page, so the next instance goes on with the second page.
 	 */
-	static void beginSweep(String url) throws SQLException, ReflectiveOperationException {
-		Class<?> fence = Class.forName("io.quorumlock.jdbc.store.Fence");
-		Object sweep = Class.forName("io.quorumlock.jdbc.store.FenceSweep")
-			.getConstructor(fence, String.class)
-			.newInstance(fence.getConstructor(String.class).newInstance("lock_"), null);
+	static void beginSweep(String url) throws SQLException {
+		FenceSweep sweep = new FenceSweep(new Fence("lock_"), null);
 		try (Connection connection = DriverManager.getConnection(url)) {
 			for (int page = 0; page < 2; page++) {
-				Object step = sweep.getClass().getMethod("step", Connection.class).invoke(sweep, connection);
-				assertThat(step).extracting("state").hasToString("GOING_ON");
+				assertThat(sweep.step(connection).state()).isEqualTo(FenceSweep.State.GOING_ON);
 			}
 		}
 	}

@@ -124,6 +124,12 @@ class CounterApplication {
 					else if (words[0].equals("vault")) {
 						answer = context.getBean(Vault.class).answer(words[1]);
 					}
+					else if (words[0].equals("billing")) {
+						answer = Billing.answer(context, words[1], words[2]);
+					}
+					else if (words[0].equals("leave-letters")) {
+						Letters.leave(context);
+					}
 					else if (words[0].equals("leave-bookmark")) {
 						Bookmarks.leave(context);
 					}

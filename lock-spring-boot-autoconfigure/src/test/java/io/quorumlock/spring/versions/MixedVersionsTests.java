@@ -78,15 +78,19 @@ class MixedVersionsTests {
 	}
 
 	static List<Arguments> pairs() {
-		return pairsOf("0.2", "0.3", "0.4", "0.5", "1.0-rc1");
+		return pairsOf("0.2", "0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2");
 	}
 
 	static List<Arguments> pairsWithItems() {
-		return pairsOf("0.3", "0.4", "0.5", "1.0-rc1");
+		return pairsOf("0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2");
 	}
 
 	static List<Arguments> pairsWithReaders() {
-		return pairsOf("0.5", "1.0-rc1");
+		return pairsOf("0.5", "1.0-rc1", "1.0-rc2");
+	}
+
+	static List<Arguments> pairsWithMailboxAndJobsInCode() {
+		return pairsOf("1.0-rc2");
 	}
 
 	private static List<Arguments> pairsOf(String... versions) {
@@ -98,7 +102,7 @@ class MixedVersionsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.1", "0.2", "0.3", "0.4", "0.5", "1.0-rc1" })
+	@ValueSource(strings = { "0.1", "0.2", "0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2" })
 	void releasedCanLoadNoClassOfThePresentLibrary(String release) throws Exception {
 		Stream<Path> sources = Stream.of(jvmOf(release).ask("code-sources").split(" "))
 			.map((url) -> Path.of(URI.create(url.replaceAll("^jar:|!?/" + CounterApplication.PACKAGE + "$", ""))));
@@ -192,7 +196,8 @@ class MixedVersionsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, MONGODB", "0.4, ETCD", "0.5, REDIS", "0.5, POSTGRESQL",
-			"0.5, MONGODB", "0.5, ETCD", "1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc1, MONGODB", "1.0-rc1, ETCD" })
+			"0.5, MONGODB", "0.5, ETCD", "1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc1, MONGODB", "1.0-rc1, ETCD",
+			"1.0-rc2, REDIS", "1.0-rc2, POSTGRESQL", "1.0-rc2, MONGODB", "1.0-rc2, ETCD" })
 	void releasedRepeatsOnlyTheStepThatFailedBeforeTheRollback(String release, Product product) throws Exception {
 		use(release, product, "steps");
 		useReleasedEarlier();
@@ -236,7 +241,8 @@ class MixedVersionsTests {
 	 * the quarantine in time.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL", "1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL" })
+	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL", "1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc2, REDIS",
+			"1.0-rc2, POSTGRESQL" })
 	void releasedAndPresentAnswerTheSameRollCall(String release, Product product) throws Exception {
 		VersionJvm former = jvmOf(release);
 		try (Store store = Store.startFlaggable(product)) {
@@ -264,7 +270,7 @@ class MixedVersionsTests {
 	/** The restart guard is an hour, so a quarantine would outlast the test. */
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.5, REDIS", "0.5, POSTGRESQL", "1.0-rc1, REDIS",
-			"1.0-rc1, POSTGRESQL" })
+			"1.0-rc1, POSTGRESQL", "1.0-rc2, REDIS", "1.0-rc2, POSTGRESQL" })
 	void updateOfAFlaggedStoreCausesNoQuarantine(String release, Product product) throws Exception {
 		VersionJvm former = jvmOf(release);
 		try (Store store = Store.startFlaggable(product)) {
@@ -321,7 +327,7 @@ class MixedVersionsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.2, POSTGRESQL", "0.3, POSTGRESQL", "0.2, REDIS", "0.3, REDIS", "0.4, REDIS", "0.5, REDIS",
-			"1.0-rc1, REDIS" })
+			"1.0-rc1, REDIS", "1.0-rc2, REDIS" })
 	void arrayIsOneKeyAndStillExcludesReleased(String release, Product product) throws Exception {
 		use(release, product, "arrays");
 		this.properties.add(Documents.ARGUMENT);
@@ -358,7 +364,7 @@ class MixedVersionsTests {
 		return "bytes " + HexFormat.of().formatHex(digest);
 	}
 
-	/** The last release does not read the mailbox, and shares its table with it. */
+	/** Version 1.0-rc1 does not read the mailbox, and shares its table with it. */
 	@ParameterizedTest
 	@EnumSource(Product.class)
 	void commandForAReleasedLeaderArrivesOrIsRefused(Product product) throws Exception {
@@ -368,11 +374,43 @@ class MixedVersionsTests {
 		this.released.run("lead");
 		start(present);
 		ledger.add(present);
-		boolean hasMessages = product == Product.POSTGRESQL || product.dialect() == null;
-		assertThat(present.ask("step-down")).isEqualTo(hasMessages ? "FORWARDED" : "NO_LEADER");
+		assertThat(present.ask("step-down")).isEqualTo(product.hasMessages() ? "FORWARDED" : "NO_LEADER");
 		ledger.add(this.released, present);
-		(hasMessages ? present : this.released).run("lead");
+		(product.hasMessages() ? present : this.released).run("lead");
 		check();
+	}
+
+	@ParameterizedTest
+	@MethodSource("pairsWithMailboxAndJobsInCode")
+	void commandReachesTheLeaderOfTheOtherVersion(String release, Product product) throws Exception {
+		for (boolean releasedLeads : List.of(true, false)) {
+			use(release, product, releasedLeads ? "to_released" : "to_present");
+			VersionJvm leader = releasedLeads ? this.released : present;
+			VersionJvm follower = releasedLeads ? present : this.released;
+			start(leader);
+			ledger.add(leader);
+			leader.run("lead");
+			start(follower);
+			ledger.add(follower);
+			assertThat(follower.ask("step-down")).isEqualTo("FORWARDED");
+			follower.run("lead");
+			ledger.add(leader, follower);
+			check();
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("pairsWithMailboxAndJobsInCode")
+	void releasedAndPresentShareJobsThatAreScheduledInCode(String release, Product product) throws Exception {
+		use(release, product, "billing");
+		start(this.released);
+		start(present);
+		this.released.run("billing run-and-pause north");
+		present.run("billing run-and-pause south");
+		assertThat(present.ask("billing status north")).isEqualTo("run by released, paused by released");
+		assertThat(this.released.ask("billing status south")).isEqualTo("run by present, paused by present");
+		this.released.run("stop");
+		present.run("stop");
 	}
 
 	/** Version 0.1 keeps its locks elsewhere, so the nodes must not be shared with it. */

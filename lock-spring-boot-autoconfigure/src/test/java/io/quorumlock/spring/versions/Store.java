@@ -186,6 +186,11 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 			return this != REDIS;
 		}
 
+		/** Returns whether instances reach each other without the mailbox. */
+		boolean hasMessages() {
+			return this == POSTGRESQL || this.dialect == null;
+		}
+
 		boolean hasRollCall() {
 			return this == REDIS || this == POSTGRESQL;
 		}

@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RealTime
 class StoredStateRecorder {
 
-	private static final String RELEASE = "1.0-rc1";
+	private static final String RELEASE = "1.0-rc2";
 
 	@ParameterizedTest
 	@EnumSource
@@ -46,6 +46,10 @@ class StoredStateRecorder {
 			release.run("archive take EXCLUSIVE index");
 			if (product.hasBookmark()) {
 				release.run("leave-bookmark");
+			}
+			release.run("billing run-and-pause north");
+			if (!product.hasMessages()) {
+				release.run("leave-letters");
 			}
 			release.run("keep");
 			release.kill();

@@ -22,6 +22,7 @@ import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.fence.FenceSweep;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.Mailbox;
 import io.quorumlock.node.Operation;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
@@ -43,6 +44,7 @@ import org.springframework.jdbc.datasource.DriverManagerDataSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * This version opens what the releases have stored, in tables that an administrator has
@@ -79,7 +81,8 @@ class StoredStateTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, H2", "0.5, REDIS", "0.5, POSTGRESQL", "0.5, H2",
-			"1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc1, H2" })
+			"1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc1, H2", "1.0-rc2, REDIS", "1.0-rc2, POSTGRESQL",
+			"1.0-rc2, H2" })
 	void schedulesRoundsAndTheRollCallAreKnownToo(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);
@@ -100,6 +103,11 @@ class StoredStateTests {
 				if (product.hasBookmark() && !List.of("0.4", "0.5").contains(release)) {
 					assertCleanupGoesOnFromTheBookmark(context);
 				}
+				if (!List.of("0.4", "0.5", "1.0-rc1").contains(release)) {
+					assertThat(Billing.answer(context, "status", "north"))
+						.isEqualTo("run by released, paused by released");
+					assertThat(Billing.answer(context, "status", "south")).isEqualTo("run by nobody, paused by nobody");
+				}
 				if (product.hasRollCall()) {
 					if (release.equals("0.4")) {
 						assertReleaseKeepsTheRollCallOff(store, context);
@@ -114,7 +122,8 @@ class StoredStateTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.4, MARIADB", "0.4, MYSQL", "0.4, MONGODB", "0.4, ETCD", "0.5, MARIADB", "0.5, MYSQL",
-			"0.5, MONGODB", "0.5, ETCD", "1.0-rc1, MARIADB", "1.0-rc1, MYSQL", "1.0-rc1, MONGODB", "1.0-rc1, ETCD" })
+			"0.5, MONGODB", "0.5, ETCD", "1.0-rc1, MARIADB", "1.0-rc1, MYSQL", "1.0-rc1, MONGODB", "1.0-rc1, ETCD",
+			"1.0-rc2, MARIADB", "1.0-rc2, MYSQL", "1.0-rc2, MONGODB", "1.0-rc2, ETCD" })
 	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
 	@Tag("slow")
 	void schedulesAndRoundsOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
@@ -122,7 +131,7 @@ class StoredStateTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.5", "1.0-rc1" })
+	@ValueSource(strings = { "0.5", "1.0-rc1", "1.0-rc2" })
 	void loggedCopyOfTheValuesIsEnough(String release) throws Exception {
 		try (Store store = Store.start(Product.POSTGRESQL, 1)) {
 			load(store, release);
@@ -138,7 +147,7 @@ class StoredStateTests {
 
 	/** Without its lease of etcd, the lock would outlast the test. */
 	@ParameterizedTest
-	@ValueSource(strings = { "0.5", "1.0-rc1" })
+	@ValueSource(strings = { "0.5", "1.0-rc1", "1.0-rc2" })
 	@Installed("etcd")
 	@Tag("slow")
 	void locksEndWithTheLeaseOfEtcd(String release) throws Exception {
@@ -155,7 +164,7 @@ class StoredStateTests {
 
 	/** The release has ended in the middle of a sweep through the fence table. */
 	@ParameterizedTest
-	@CsvSource({ "1.0-rc1, POSTGRESQL", "1.0-rc1, H2" })
+	@CsvSource({ "1.0-rc1, POSTGRESQL", "1.0-rc1, H2", "1.0-rc2, POSTGRESQL", "1.0-rc2, H2" })
 	void sweepGoesOnWhereTheReleaseHasStopped(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1); Connection connection = DriverManager.getConnection(store.url())) {
 			load(store, release);
@@ -174,11 +183,40 @@ class StoredStateTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1.0-rc1, MARIADB", "1.0-rc1, MYSQL" })
+	@CsvSource({ "1.0-rc1, MARIADB", "1.0-rc1, MYSQL", "1.0-rc2, MARIADB", "1.0-rc2, MYSQL" })
 	@Installed({ "mariadbd", "mysqld" })
 	@Tag("slow")
 	void sweepOnAnInstalledServerGoesOnWhereTheReleaseHasStopped(String release, Product product) throws Exception {
 		sweepGoesOnWhereTheReleaseHasStopped(release, product);
+	}
+
+	@ParameterizedTest
+	@CsvSource("1.0-rc2, H2")
+	void mailOfTheReleaseIsRead(String release, Product product) throws Exception {
+		try (Store store = Store.start(product, 1)) {
+			load(store, release);
+			// Mail lasts for a minute at most, and has to outlast the test
+			new JdbcTemplate(new DriverManagerDataSource(store.url())).update(
+					"update lock_session set expires_at = expires_at + ? where id like '@command:%' or id like '@notice:%'",
+					Duration.ofDays(1).toMillis());
+			try (ConfigurableApplicationContext context = start(store)) {
+				assertMarkerLetsTheStoreVote(context);
+				Mailbox.Mail mail = Letters.ask(context, (mailbox) -> mailbox.read(true));
+				assertThat(mail.commands()).extracting(Mailbox.Command::text).containsExactly(Letters.COMMAND);
+				assertThat(mail.notices()).extracting(Mailbox.Notice::instance, Mailbox.Notice::text)
+					.containsExactly(tuple("released", "stands head 0"));
+				assertThat(Letters.ask(context, (mailbox) -> mailbox.find("released", "unused")).polledKinds())
+					.contains("end");
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1.0-rc2, MARIADB", "1.0-rc2, MYSQL" })
+	@Installed({ "mariadbd", "mysqld" })
+	@Tag("slow")
+	void mailOfTheReleaseOnAnInstalledServerIsRead(String release, Product product) throws Exception {
+		mailOfTheReleaseIsRead(release, product);
 	}
 
 	private static ConfigurableApplicationContext start(Store store) {
