@@ -23,7 +23,7 @@ import io.quorumlock.testkit.junit.RealTime;
 @RealTime
 final class FleetRun {
 
-	private static final String LAST_RELEASE = "1.0-rc1";
+	private static final String LAST_RELEASE = "1.0-rc2";
 
 	private static final int JVMS = 4;
 

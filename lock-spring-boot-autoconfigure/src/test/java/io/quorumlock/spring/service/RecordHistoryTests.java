@@ -13,13 +13,13 @@ class RecordHistoryTests {
 	@Test
 	@Installed("mongod")
 	void historiesOnMongoDbAreSafeAndServeNoWorseThanTheLastRelease() throws InterruptedException {
-		Search.run(4, StoreKind.MONGODB);
+		Search.run(5, StoreKind.MONGODB);
 	}
 
 	@Test
 	@Installed("etcd")
 	void historiesOnEtcdAreSafeAndServeNoWorseThanTheLastRelease() throws InterruptedException {
-		Search.run(4, StoreKind.ETCD);
+		Search.run(5, StoreKind.ETCD);
 	}
 
 }
