@@ -1,0 +1,4 @@
+/**
+ * The service that the README shows.
+ */
+package com.example.readme;
