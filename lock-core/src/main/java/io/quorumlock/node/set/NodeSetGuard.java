@@ -8,20 +8,14 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
-import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps this instance from using nodes with which it and another instance could both
@@ -55,8 +49,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class NodeSetGuard {
 
-	private static final Logger logger = LoggerFactory.getLogger(NodeSetGuard.class);
-
 	private static final int MIN_TICKS = 3;
 
 	private static final Duration RETRY_PAUSE = Duration.ofSeconds(1);
@@ -77,10 +69,9 @@ public final class NodeSetGuard {
 	 */
 	private final Map<String, UsedNode> nodes = new LinkedHashMap<>();
 
-	/** The node sets of other instances, by the node that reported them. */
-	private final Map<String, Report> reports = new HashMap<>();
+	private final PeerReports reports;
 
-	private final WarnOnce conflictWarnings = new WarnOnce(logger);
+	private final ConflictReporter reporter;
 
 	private Timers.@Nullable Timer timer;
 
@@ -94,14 +85,14 @@ public final class NodeSetGuard {
 
 	private volatile @Nullable PeerNodeSet obstacle;
 
-	private volatile @Nullable String conflict;
-
 	private volatile List<String> older = List.of();
 
 	/** Creates the guard of an instance that uses no node yet. */
 	public NodeSetGuard(NodeSetGuardSettings settings, Timers timers) {
 		this.settings = settings;
 		this.timers = timers;
+		this.reports = new PeerReports(settings.elsewhere());
+		this.reporter = new ConflictReporter(this.reports);
 		this.ticksPerLifetime = Math.max(MIN_TICKS, settings.member().lifetime().dividedBy(settings.pause()));
 		this.registered = self();
 	}
@@ -131,7 +122,7 @@ public final class NodeSetGuard {
 	 * there is no conflict. Any thread may call this.
 	 */
 	public @Nullable String conflict() {
-		return this.conflict;
+		return this.reporter.conflict();
 	}
 
 	/**
@@ -257,7 +248,7 @@ public final class NodeSetGuard {
 		this.waitedFor = other.instance();
 		// Refreshes the reports of the other nodes, which may be out of date
 		register(null);
-		throw new UnfitServerException(Kind.NODE_SET, reason(with(node, peers.identity()), other));
+		throw new UnfitServerException(Kind.NODE_SET, this.reporter.refusal(with(node, peers.identity()), other));
 	}
 
 	/**
@@ -269,10 +260,10 @@ public final class NodeSetGuard {
 	private @Nullable PeerNodeSet giveWay(String node, String identity, PeerNodeSet other) {
 
 		if (this.ticks > this.ticksPerLifetime && this.nodes.size() >= this.settings.quorum()) {
-			warnOfConflict();
+			this.reporter.review(self());
 			return other;
 		}
-		String reason = reason(with(node, identity), other);
+		String reason = this.reporter.refusal(with(node, identity), other);
 		List<String> names = new ArrayList<>(this.nodes.keySet());
 		Collections.reverse(names);
 		for (String each : names) {
@@ -290,10 +281,6 @@ public final class NodeSetGuard {
 		return (used != null) ? used.identity : "";
 	}
 
-	private static String reason(PeerNodeSet self, PeerNodeSet other) {
-		return "not used until instance " + other.instance() + " is gone: " + self.conflictWith(other);
-	}
-
 	private void drop(String node, String reason) {
 		UsedNode used = this.nodes.remove(node);
 		if (used != null && used.registry != null) {
@@ -308,17 +295,7 @@ public final class NodeSetGuard {
 	 * if there is none.
 	 */
 	private @Nullable PeerNodeSet conflictOf(PeerNodeSet self) {
-		return conflicts(self).filter(this.settings.refusesFor()).findFirst().orElse(null);
-	}
-
-	private Stream<PeerNodeSet> conflicts(PeerNodeSet self) {
-		List<PeerNodeSet> reported = this.reports.values().stream().flatMap((each) -> each.others().stream()).toList();
-		Set<String> here = reported.stream()
-			.filter((each) -> !each.elsewhere())
-			.map(PeerNodeSet::instance)
-			.collect(Collectors.toSet());
-		return Stream.concat(reported.stream(), this.settings.elsewhere().get().stream())
-			.filter((other) -> !(other.elsewhere() && here.contains(other.instance())) && !self.excludes(other));
+		return this.reports.conflicts(self).filter(this.settings.refusesFor()).findFirst().orElse(null);
 	}
 
 	private PeerNodeSet self() {
@@ -376,10 +353,10 @@ public final class NodeSetGuard {
 		PeerNodeSet other = conflictOf(self);
 		if (other != null && newest != null) {
 			this.obstacle = other;
-			drop(newest, reason(self, other));
+			drop(newest, this.reporter.refusal(self, other));
 		}
 		else {
-			warnOfConflict();
+			this.reporter.review(self());
 		}
 	}
 
@@ -390,29 +367,16 @@ public final class NodeSetGuard {
 	 */
 	public void compare() {
 		PeerNodeSet self = self();
-		conflicts(self).filter((other) -> other.elsewhere() && other.instance().equals(this.waitedFor))
+		this.reports.conflicts(self)
+			.filter((other) -> other.elsewhere() && other.instance().equals(this.waitedFor))
 			.findFirst()
-			.ifPresent((other) -> List.copyOf(this.nodes.keySet()).forEach((node) -> drop(node, reason(self, other))));
-		warnOfConflict();
-	}
-
-	private void warnOfConflict() {
-		if (this.conflictWarnings.isFull()) {
-			// A new conflict must never go unreported
-			this.conflictWarnings.reset();
-		}
-		PeerNodeSet self = self();
-		String conflict = conflicts(self).findFirst().map(self::conflictWith).orElse(null);
-		this.conflict = conflict;
-		if (conflict != null) {
-			this.conflictWarnings.about(conflict)
-				.addKeyValue("instance", self.instance())
-				.log("Locks may be held twice: {}", conflict);
-		}
+			.ifPresent((other) -> List.copyOf(this.nodes.keySet())
+				.forEach((node) -> drop(node, this.reporter.refusal(self, other))));
+		this.reporter.review(self());
 	}
 
 	private void record(String node, RegisteredPeers peers) {
-		this.reports.put(node, new Report(peers.others(), this.ticks));
+		this.reports.record(node, peers, this.ticks);
 		this.older = peers.older();
 		if (this.timer == null) {
 			schedule();
@@ -426,17 +390,14 @@ public final class NodeSetGuard {
 	private void tick() {
 		this.ticks++;
 		this.timer = null;
-		this.reports.values().removeIf((each) -> isExpired(each.since()));
-		this.nodes.values().removeIf((used) -> used.registry == null && isExpired(used.lostAt));
+		// Waits one extra tick, because the first tick may follow immediately
+		long oldest = this.ticks - this.ticksPerLifetime;
+		this.reports.expireBefore(oldest);
+		this.nodes.values().removeIf((used) -> used.registry == null && used.lostAt < oldest);
 		if (!this.reports.isEmpty() || !this.nodes.isEmpty()) {
 			schedule();
 			register(null);
 		}
-	}
-
-	// Waits one extra tick, because the first tick may follow immediately
-	private boolean isExpired(long since) {
-		return this.ticks - since > this.ticksPerLifetime;
 	}
 
 	/**
@@ -462,11 +423,6 @@ public final class NodeSetGuard {
 			this.timer.cancel();
 			this.timer = null;
 		}
-	}
-
-	/** The sets that one node has reported, and the tick at which it did so. */
-	private record Report(List<PeerNodeSet> others, long since) {
-
 	}
 
 }
