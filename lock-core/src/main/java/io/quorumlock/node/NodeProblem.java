@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
  */
 public record NodeProblem(Kind kind, String reason, @Nullable String script) {
 
+	/**
+	 * Begins the reason for a healthy node that conflicts with another instance's list.
+	 */
+	public static final String LISTS_DIFFER = "the server answers, but is not used until the instances agree";
+
 	public NodeProblem(Kind kind, String reason) {
 		this(kind, reason, null);
 	}

@@ -1,6 +1,7 @@
 package io.quorumlock.node.set;
 
 import io.quorumlock.log.WarnOnce;
+import io.quorumlock.node.NodeProblem;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -18,9 +19,12 @@ final class ConflictReporter {
 
 	private final PeerReports reports;
 
+	private final ListedNodes listed;
+
 	private volatile @Nullable String conflict;
 
-	ConflictReporter(PeerReports reports) {
+	ConflictReporter(PeerReports reports, ListedNodes listed) {
+		this.listed = listed;
 		this.reports = reports;
 	}
 
@@ -31,7 +35,14 @@ final class ConflictReporter {
 
 	/** Says why the node that would give this instance the given set is not used. */
 	String refusal(PeerNodeSet self, PeerNodeSet other) {
-		return "not used until instance " + other.instance() + " is gone: " + self.conflictWith(other);
+		boolean areSingleStores = this.listed.names().size() == 1 && other.nodes().size() == 1;
+		if (areSingleStores || other.elsewhere() || !self.format().equals(other.format())) {
+			return "not used until instance " + other.instance() + " is gone: " + self.conflictWith(other);
+		}
+		// Nothing tells which of the two lists is the right one
+		return NodeProblem.LISTS_DIFFER + ": " + this.listed.beside(other, self.quorum())
+				+ ", and both could win the same lock; correct lock.nodes and lock.quorum on the instance whose "
+				+ "list is outdated, and change them in steps whose quorums share a node";
 	}
 
 	/** Warns if the set that is in use conflicts with that of another instance. */

@@ -1,11 +1,13 @@
 package io.quorumlock.node.set;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -36,10 +38,14 @@ final class InstanceQuery {
 
 	private final Duration interval;
 
-	private final CompletableFuture<List<RegisteredInstance>> result;
+	private final CompletableFuture<List<RegisteredInstance>> result = new CompletableFuture<>();
 
-	/** The longest remaining time that a node has reported for each member. */
-	private final Map<String, Duration> entries = new HashMap<>();
+	/** The latest entry that a node has reported for each member. */
+	private final Map<String, RegistryEntry> entries = new HashMap<>();
+
+	private final List<Map<String, RegistryEntry>> answers = new ArrayList<>();
+
+	private final CompletableFuture<Void> end = new CompletableFuture<>();
 
 	private int missing;
 
@@ -48,12 +54,10 @@ final class InstanceQuery {
 	/**
 	 * Creates a query.
 	 * @param interval the time between two renewals of an entry
-	 * @param result receives the instances, or fails if fewer nodes than a quorum answer
 	 */
-	InstanceQuery(Duration lifetime, Duration interval, CompletableFuture<List<RegisteredInstance>> result) {
+	InstanceQuery(Duration lifetime, Duration interval) {
 		this.lifetime = lifetime;
 		this.interval = interval;
-		this.result = result;
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -64,29 +68,54 @@ final class InstanceQuery {
 		registries.forEach((registry) -> registry.members().whenComplete((found, failure) -> answered(found)));
 	}
 
-	private void answered(@Nullable Map<String, Duration> found) {
+	private void answered(@Nullable Map<String, RegistryEntry> found) {
 		this.pending--;
 		if (found != null) {
 			this.missing--;
-			found.forEach((id, left) -> this.entries.merge(id, left, BinaryOperator.maxBy(Comparator.naturalOrder())));
+			this.answers.add(found);
+			found.forEach((id, entry) -> this.entries.merge(id, entry,
+					BinaryOperator.maxBy(Comparator.comparing(RegistryEntry::remaining))));
 		}
 		finishIfDecided();
 	}
 
 	private void finishIfDecided() {
 		if (this.missing == 0) {
-			this.result.complete(this.entries.entrySet().stream().map(this::read).toList());
+			this.result.complete(instances());
 		}
 		else if (this.pending < this.missing) {
 			this.result.completeExceptionally(new IllegalStateException("Too few nodes have answered"));
 		}
+		if (this.pending == 0) {
+			this.end.complete(null);
+		}
 	}
 
-	private RegisteredInstance read(Map.Entry<String, Duration> entry) {
+	/** Returns the instances as soon as a quorum has answered, or fails if none can. */
+	CompletableFuture<List<RegisteredInstance>> result() {
+		return this.result;
+	}
+
+	/** Returns a stage that completes when each node has answered or failed. */
+	CompletionStage<Void> end() {
+		return this.end;
+	}
+
+	/** Returns the entries of each node that has answered so far. */
+	List<Map<String, RegistryEntry>> answers() {
+		return this.answers;
+	}
+
+	/** Returns the instances in the answers so far. */
+	List<RegisteredInstance> instances() {
+		return this.entries.entrySet().stream().map(this::read).toList();
+	}
+
+	private RegisteredInstance read(Map.Entry<String, RegistryEntry> entry) {
 		String id = entry.getKey();
-		Duration age = this.lifetime.minus(entry.getValue());
+		Duration age = this.lifetime.minus(entry.getValue().remaining());
 		return new RegisteredInstance(id.split("/", 2)[0], version(id), age.isNegative() ? Duration.ZERO : age,
-				age.compareTo(this.interval.plus(GRACE)) > 0);
+				age.compareTo(this.interval.plus(GRACE)) > 0, entry.getValue().nodeSet());
 	}
 
 	private static @Nullable String version(String id) {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
+import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.time.Timers;
@@ -69,6 +70,10 @@ public final class NodeSetGuard {
 	 */
 	private final Map<String, UsedNode> nodes = new LinkedHashMap<>();
 
+	private final ListedNodes listed = new ListedNodes();
+
+	private final AgreementCheck agreement;
+
 	private final PeerReports reports;
 
 	private final ConflictReporter reporter;
@@ -81,6 +86,8 @@ public final class NodeSetGuard {
 	/** The last instance because of which a node was refused. */
 	private @Nullable String waitedFor;
 
+	private volatile boolean hasStarted;
+
 	private volatile PeerNodeSet registered;
 
 	private volatile @Nullable PeerNodeSet obstacle;
@@ -92,9 +99,27 @@ public final class NodeSetGuard {
 		this.settings = settings;
 		this.timers = timers;
 		this.reports = new PeerReports(settings.elsewhere());
-		this.reporter = new ConflictReporter(this.reports);
+		this.reporter = new ConflictReporter(this.reports, this.listed);
+		this.agreement = new AgreementCheck(member().id(), this.listed, this.reports, timers, this::newQuery);
 		this.ticksPerLifetime = Math.max(MIN_TICKS, settings.member().lifetime().dividedBy(settings.pause()));
 		this.registered = self();
+	}
+
+	/**
+	 * Notes a configured node, before the first attempt to connect. Any thread may call
+	 * this.
+	 * @param node the name under which the node is going to be {@linkplain #use used}
+	 */
+	public void list(String node, String nameInHealth) {
+		this.listed.add(node, nameInHealth);
+	}
+
+	/**
+	 * Notes that each node was tried once, and that the application may now take locks.
+	 * Any thread may call this.
+	 */
+	public void started() {
+		this.hasStarted = true;
 	}
 
 	/** Returns the registration of this instance. Any thread may call this. */
@@ -138,13 +163,31 @@ public final class NodeSetGuard {
 	 * @return a future that fails if fewer nodes than a quorum can answer
 	 */
 	public CompletableFuture<List<RegisteredInstance>> readInstances() {
-		CompletableFuture<List<RegisteredInstance>> result = new CompletableFuture<>();
-		Duration lifetime = member().lifetime();
-		InstanceQuery query = new InstanceQuery(lifetime, lifetime.dividedBy(this.ticksPerLifetime), result);
+		InstanceQuery query = newQuery();
 		if (!this.timers.runOrQueue(() -> query.start(registries(), this.settings.quorum()))) {
-			result.completeExceptionally(new IllegalStateException("The engine has stopped"));
+			query.result().completeExceptionally(new IllegalStateException("The engine has stopped"));
+		}
+		return query.result();
+	}
+
+	/**
+	 * Asks the nodes whether all instances use the nodes and the quorum of this instance.
+	 * Any thread may call this.
+	 * @param health the result of a health check that has just ended
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	public CompletableFuture<NodeSetAgreement> readAgreement(QuorumHealth health) {
+		CompletableFuture<NodeSetAgreement> result = new CompletableFuture<>();
+		if (!this.timers
+			.runOrQueue(() -> this.agreement.run(self(), this.nodes, health).thenAccept(result::complete))) {
+			result.complete(NodeSetAgreement.UNKNOWN);
 		}
 		return result;
+	}
+
+	private InstanceQuery newQuery() {
+		Duration lifetime = member().lifetime();
+		return new InstanceQuery(lifetime, lifetime.dividedBy(this.ticksPerLifetime));
 	}
 
 	private List<NodeSetRegistry> registries() {
@@ -157,6 +200,7 @@ public final class NodeSetGuard {
 	 * {@link UnfitServerException} if it must not be used
 	 */
 	public CompletionStage<Void> use(String node, NodeSetRegistry registry) {
+		this.listed.add(node, node);
 		UsedNode former = this.nodes.get(node);
 		return registry.peers((former != null) ? former.identity : "").thenCompose((peers) -> {
 			check(node, registry, peers);
@@ -171,6 +215,9 @@ public final class NodeSetGuard {
 				throw ex;
 			}
 			this.nodes.put(node, new UsedNode(peers.identity(), registry, this.ticks));
+			if (this.hasStarted) {
+				this.agreement.returned(node);
+			}
 			register((added || (former != null && hasLapsed(former))) ? node : null);
 		}).exceptionallyCompose((failure) -> resume(node, registry, failure));
 	}

@@ -1,6 +1,5 @@
 package io.quorumlock.node.set;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -26,10 +25,10 @@ public interface NodeSetRegistry {
 	CompletionStage<RegisteredPeers> register(String identity, PeerNodeSet self);
 
 	/**
-	 * Reads for how long the entry of each instance that keeps its locks on this server
-	 * still counts, by the ids of the {@linkplain RegisteredLockManager members}.
+	 * Reads the entry of each instance that keeps its locks on this server, by the ids of
+	 * the {@linkplain RegisteredLockManager members}.
 	 */
-	CompletionStage<Map<String, Duration>> members();
+	CompletionStage<Map<String, RegistryEntry>> members();
 
 	/** Removes the node set of this instance, if the connection still works. */
 	void withdraw();

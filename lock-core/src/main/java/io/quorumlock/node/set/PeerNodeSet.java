@@ -1,6 +1,7 @@
 package io.quorumlock.node.set;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -119,8 +120,18 @@ public record PeerNodeSet(String instance, String format, int quorum, SortedMap<
 				+ "a node";
 	}
 
-	private String votes() {
-		return this.quorum + " of " + this.nodes.values().stream().sorted().toList();
+	/** Returns the names of the nodes, in alphabetical order. */
+	public List<String> names() {
+		return this.nodes.values().stream().sorted().toList();
+	}
+
+	/** Returns whether both use the same servers, under any names, in the same way. */
+	boolean agreesWith(PeerNodeSet other) {
+		return this.format.equals(other.format) && nodeSet().equals(other.nodeSet());
+	}
+
+	String votes() {
+		return this.quorum + " of " + names();
 	}
 
 }

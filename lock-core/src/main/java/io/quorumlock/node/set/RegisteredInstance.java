@@ -13,6 +13,8 @@ import org.jspecify.annotations.Nullable;
  * @param age how long ago the instance has last renewed its entry
  * @param silent whether the instance should have renewed its entry by now. It was then
  * killed, is frozen, or cannot reach the store
+ * @param nodeSet the nodes that the instance uses, and its quorum
  */
-public record RegisteredInstance(String id, @Nullable String version, Duration age, boolean silent) {
+public record RegisteredInstance(String id, @Nullable String version, Duration age, boolean silent,
+		PeerNodeSet nodeSet) {
 }

@@ -8,6 +8,7 @@ import java.util.Optional;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryEntry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,11 +47,11 @@ public interface WorkerConnection {
 	RegisteredPeers meet(RegisteredLockManager self, String identity, @Nullable PeerNodeSet own) throws Exception;
 
 	/**
-	 * Reads for how long the entry of each instance that keeps its locks in this store
-	 * still counts, by the ids of the members in the namespace of the given member.
+	 * Reads the entry of each instance that keeps its locks in this store, by the ids of
+	 * the members in the namespace of the given member.
 	 * @return nothing if the store refuses the query, but the connection still works
 	 */
-	Optional<Map<String, Duration>> members(RegisteredLockManager self) throws Exception;
+	Optional<Map<String, RegistryEntry>> members(RegisteredLockManager self) throws Exception;
 
 	/** Removes the registration of an instance. */
 	void withdraw(RegisteredLockManager self) throws Exception;

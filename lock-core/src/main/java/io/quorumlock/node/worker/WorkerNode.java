@@ -86,6 +86,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		this.name = name;
 		this.label = label;
 		this.guard = guard;
+		guard.list(label, name);
 		this.registry = new WorkerNodeSetRegistry(this, guard);
 		this.ticker = ticker;
 		this.thread = timers;

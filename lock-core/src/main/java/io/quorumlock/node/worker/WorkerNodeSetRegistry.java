@@ -1,8 +1,7 @@
 package io.quorumlock.node.worker;
 
-import java.time.Duration;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.node.NodeProblem;
@@ -11,6 +10,7 @@ import io.quorumlock.node.set.NodeSetRegistry;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +50,15 @@ final class WorkerNodeSetRegistry implements NodeSetRegistry {
 	}
 
 	@Override
-	public CompletionStage<Map<String, Duration>> members() {
-		return this.node.ask((connection) -> connection.members(this.member)).thenApply(Optional::orElseThrow);
+	public CompletionStage<Map<String, RegistryEntry>> members() {
+		return this.node.ask((connection) -> connection.members(this.member))
+			.thenApply((found) -> inOwnFormat(found.orElseThrow()));
+	}
+
+	private Map<String, RegistryEntry> inOwnFormat(Map<String, RegistryEntry> found) {
+		Map<String, RegistryEntry> entries = new HashMap<>(found);
+		entries.replaceAll((id, entry) -> new RegistryEntry(entry.nodeSet().inFormat(this.format), entry.remaining()));
+		return entries;
 	}
 
 	@Override

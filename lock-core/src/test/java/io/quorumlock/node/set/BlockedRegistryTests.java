@@ -87,7 +87,7 @@ class BlockedRegistryTests {
 		else {
 			this.timers.advance(SECOND);
 		}
-		assertThat(this.connection.ended).startsWith("not used until instance new is gone");
+		assertThat(this.connection.ended).contains("not used until the instances agree", "instance new needs");
 	}
 
 	private void otherStoreAppears() {

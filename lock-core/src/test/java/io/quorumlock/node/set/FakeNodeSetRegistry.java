@@ -2,6 +2,7 @@ package io.quorumlock.node.set;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,7 +24,12 @@ final class FakeNodeSetRegistry {
 	@Nullable String identity;
 
 	/** The answer to the question for the members. */
-	final CompletableFuture<Map<String, Duration>> members = new CompletableFuture<>();
+	final CompletableFuture<Map<String, RegistryEntry>> members = new CompletableFuture<>();
+
+	/** Whether that question is answered at once, from the entries. */
+	boolean listsEntries;
+
+	int listings;
 
 	private final String run;
 
@@ -107,8 +113,13 @@ final class FakeNodeSetRegistry {
 		}
 
 		@Override
-		public CompletionStage<Map<String, Duration>> members() {
-			return FakeNodeSetRegistry.this.members;
+		public CompletionStage<Map<String, RegistryEntry>> members() {
+			FakeNodeSetRegistry.this.listings++;
+			Map<String, RegistryEntry> found = new HashMap<>();
+			FakeNodeSetRegistry.this.entries.forEach(
+					(id, text) -> found.put(id, new RegistryEntry(PeerNodeSet.read(id, text), Duration.ofMinutes(1))));
+			return FakeNodeSetRegistry.this.listsEntries ? CompletableFuture.completedFuture(found)
+					: FakeNodeSetRegistry.this.members;
 		}
 
 		@Override

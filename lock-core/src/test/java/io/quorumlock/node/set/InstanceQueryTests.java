@@ -19,6 +19,8 @@ class InstanceQueryTests {
 
 	private static final String ANN = "ann/" + "a".repeat(32);
 
+	private static final PeerNodeSet NODES = PeerNodeSet.read(ANN, "1 2 a1@a b2@b c3@c");
+
 	private final FakeNodeSetRegistry a = new FakeNodeSetRegistry("a1");
 
 	private final FakeNodeSetRegistry b = new FakeNodeSetRegistry("b2");
@@ -39,19 +41,19 @@ class InstanceQueryTests {
 	@ParameterizedTest
 	@CsvSource({ "'', 0.2", "03, 0.3", "04, 0.4", "05, 0.5", "10, 1.0", "0f," })
 	void versionIsReadFromTheId(String suffix, String version) {
-		this.a.members.complete(Map.of(ANN + suffix, Duration.ofMinutes(1)));
+		this.a.members.complete(Map.of(ANN + suffix, new RegistryEntry(NODES, Duration.ofMinutes(1))));
 		this.b.members.complete(Map.of());
 		assertThat(this.guard.readInstances().join())
-			.containsExactly(new RegisteredInstance("ann", version, Duration.ZERO, false));
+			.containsExactly(new RegisteredInstance("ann", version, Duration.ZERO, false, NODES));
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "600, 0, false", "35, 25, false", "34, 26, true" })
 	void instanceIsSilentIfNoNodeHasARecentEntry(int secondsLeft, int age, boolean silent) {
-		this.a.members.complete(Map.of(ANN + "05", Duration.ofSeconds(secondsLeft)));
-		this.b.members.complete(Map.of(ANN + "05", Duration.ofSeconds(1)));
+		this.a.members.complete(Map.of(ANN + "05", new RegistryEntry(NODES, Duration.ofSeconds(secondsLeft))));
+		this.b.members.complete(Map.of(ANN + "05", new RegistryEntry(NODES, Duration.ofSeconds(1))));
 		assertThat(this.guard.readInstances().join())
-			.containsExactly(new RegisteredInstance("ann", "0.5", Duration.ofSeconds(age), silent));
+			.containsExactly(new RegisteredInstance("ann", "0.5", Duration.ofSeconds(age), silent, NODES));
 	}
 
 	@Test

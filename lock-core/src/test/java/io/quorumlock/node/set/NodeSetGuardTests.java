@@ -79,9 +79,10 @@ class NodeSetGuardTests {
 		NodeSetGuard other = member("new", 2);
 		assertThat(this.a.join("a", other)).isEmpty();
 		assertThat(this.b.join("b", other)).isEmpty();
-		assertThat(this.d.join("d", other)).isEqualTo("not used until instance old is gone: "
+		assertThat(this.d.join("d", other)).isEqualTo("the server answers, but is not used until the instances agree: "
 				+ "this instance needs 2 of [a, b, d], instance old needs 2 of [a, b, c], and both could win the same "
-				+ "lock; change lock.nodes and lock.quorum in steps whose quorums share a node");
+				+ "lock; correct lock.nodes and lock.quorum on the instance whose list is outdated, and change them "
+				+ "in steps whose quorums share a node");
 		assertThat(this.d.entries).isEmpty();
 		assertThat(this.a.entries.values()).contains("1 2 a1@a b2@b");
 		oldLeaves();
@@ -109,11 +110,11 @@ class NodeSetGuardTests {
 		assertThat(this.d.join("d", other, onD)).isEmpty();
 		assertThat(this.e.join("e", other, onE)).isEmpty();
 		assertThat(this.c.join("c", other)).isEmpty();
-		assertThat(onE.ended).startsWith("not used until instance old is gone: this instance needs 2 of [c, d, e]");
+		assertThat(onE.ended).contains("until the instances agree: this instance needs 2 of [c, d, e]");
 		assertThat(onD.ended).isEqualTo(onE.ended);
 		assertThat(this.d.entries).isEmpty();
 		assertThat(this.c.entries.values()).contains("1 2 c3@c");
-		assertThat(this.e.join("e", other)).contains("2 of [c, e]");
+		assertThat(this.e.join("e", other)).contains("this instance needs 2 of [c, d, e]");
 	}
 
 	@Test

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.testing.ManualTimers;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -196,7 +197,7 @@ class StoreCleanupTests {
 		}
 
 		@Override
-		public Optional<Map<String, Duration>> members(RegisteredLockManager self) {
+		public Optional<Map<String, RegistryEntry>> members(RegisteredLockManager self) {
 			return Optional.empty();
 		}
 

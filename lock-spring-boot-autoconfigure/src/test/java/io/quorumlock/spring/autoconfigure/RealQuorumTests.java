@@ -91,14 +91,20 @@ class RealQuorumTests {
 			ConfigurableApplicationContext two = start(
 					"--lock.nodes=" + String.join(",", uris.get(0), uris.get(1), uris.get(3)));
 			Await.until("the conflict is seen", () -> details(two).toString(),
-					(last) -> last.contains("not used until instance "));
+					(last) -> last.contains("not used until the instances agree"));
 			assertThat(details(two).toString()).contains("needs 2 of [127.0.0.1:");
 			Await.until("the shared nodes vote", () -> health(two).getDetails().get("nodesVoting"),
 					(last) -> last.equals(2));
 			assertThat(one.getBean(Jobs.class).attempt("a")).isEqualTo("ran a");
 			assertThat(two.getBean(Jobs.class).attempt("a")).isEqualTo("ran a");
+			Await.until("both instances are shown", () -> health(one).getDetails().get("instances").toString(),
+					(last) -> last.contains(instanceId(one)) && last.contains(instanceId(two)));
+			assertThat(health(one).getDetails()).containsEntry("instancesAgree", false);
+			assertThat(health(two).getDetails()).containsEntry("instancesAgree", false);
 			one.close();
 			Await.until("the last node is used", () -> !details(two).toString().contains("not used until"));
+			Await.until("the remaining instance agrees", () -> health(two).getDetails(),
+					(last) -> last.get("instancesAgree").equals(true));
 		}
 	}
 

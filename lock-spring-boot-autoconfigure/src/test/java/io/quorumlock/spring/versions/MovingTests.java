@@ -119,7 +119,7 @@ class MovingTests {
 			instances[0].run("take");
 			released.run(start(tables, cache()));
 			instances[0].run(start(tables, cache(), "--lock.nodes=datasource"));
-			instances[0].awaitRefusal("not used until instance");
+			instances[0].awaitRefusal("not used until ");
 		}
 	}
 

@@ -181,6 +181,7 @@ public final class RedisLocks {
 					LeaseScript.format(nodeSettings.parts()), settings.quorum(),
 					this.onConflict == NodeSetConflict.REFUSE);
 			RedisNodes connected = RedisNodes.connect(this.nodes, nodeSettings, guard);
+			connected.guard().started();
 			return assembly.onNodes(connected.all(), connected.timers(), connected::close);
 		}
 

@@ -9,7 +9,6 @@ import io.quorumlock.spring.actuate.console.ConsoleLinks;
 import io.quorumlock.spring.actuate.console.ConsoleStoreInfo;
 import io.quorumlock.spring.actuate.console.LockConsoleEndpoint;
 import io.quorumlock.spring.actuate.console.LockHistory;
-import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import org.jspecify.annotations.Nullable;
 
@@ -66,11 +65,10 @@ public final class LockConsoleEndpointAutoConfiguration {
 		return new LockConsoleEndpoint(lockManager.engine(), election, history, coordinator, links, store(beans));
 	}
 
-	/** Uses the nodes only if they exist, so that no unused store is connected. */
 	private static @Nullable ConsoleStoreInfo store(ConfigurableListableBeanFactory beans) {
-		String[] names = beans.getBeanNamesForType(ConnectedNodes.class, false, false);
-		return (names.length == 1 && beans.getSingleton(names[0]) instanceof ConnectedNodes nodes)
-				? new ConsoleStoreInfo(nodes::products, nodes::readInstances) : null;
+		return ConnectedNodesFinder.find(beans)
+			.map((nodes) -> new ConsoleStoreInfo(nodes::products, nodes::readInstances, nodes::readAgreement))
+			.orElse(null);
 	}
 
 	private static @Nullable String path(String up, String id, ObjectProvider<?> endpoint,

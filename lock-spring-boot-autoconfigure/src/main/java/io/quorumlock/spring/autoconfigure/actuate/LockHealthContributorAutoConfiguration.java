@@ -2,7 +2,6 @@ package io.quorumlock.spring.autoconfigure.actuate;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -40,22 +39,13 @@ public final class LockHealthContributorAutoConfiguration {
 				return () -> new HealthReport(HealthReport.Status.UP, Map.of("store", "none"));
 			}
 			LockHealthIndicator indicator = new LockHealthIndicator(manager,
-					nodes(beans).map(ConnectedNodes::failover).orElse(null),
-					() -> nodes(beans).map(ConnectedNodes::conflict).orElse(null));
+					ConnectedNodesFinder.find(beans).map(ConnectedNodes::failover).orElse(null),
+					() -> ConnectedNodesFinder.find(beans).map(ConnectedNodes::conflict).orElse(null),
+					ConnectedNodesFinder.agreement(beans));
 			return () -> indicator.call()
 				.withWaits((beans.getSingleton(JobCoordinator.BEAN_NAME) instanceof JobCoordinator jobs)
 						? jobs.describeLongWaits() : List.of());
 		});
-	}
-
-	/**
-	 * Returns the nodes only if their bean already exists, so that a health check never
-	 * connects to an unused store.
-	 */
-	private static Optional<ConnectedNodes> nodes(ConfigurableListableBeanFactory beans) {
-		String[] names = beans.getBeanNamesForType(ConnectedNodes.class, false, false);
-		return (names.length == 1 && beans.getSingleton(names[0]) instanceof ConnectedNodes nodes) ? Optional.of(nodes)
-				: Optional.empty();
 	}
 
 }

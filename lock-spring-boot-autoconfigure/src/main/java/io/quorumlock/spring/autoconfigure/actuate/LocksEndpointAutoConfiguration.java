@@ -13,6 +13,7 @@ import io.quorumlock.spring.transaction.TransactionFence;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
 import org.springframework.boot.actuate.endpoint.EndpointAccessResolver;
@@ -39,13 +40,15 @@ public final class LocksEndpointAutoConfiguration {
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	LocksEndpoint locksEndpoint(QuorumLockManager lockManager, LockProperties properties, LockSettings settings,
-			AnnotatedMethodScanner scanner, ObjectProvider<EndpointAccessResolver> access, BeanFactory beans) {
+			AnnotatedMethodScanner scanner, ObjectProvider<EndpointAccessResolver> access,
+			ConfigurableListableBeanFactory beans) {
 		if (EndpointAccess.isUnrestricted("locks", access)) {
 			lockManager.engine().monitor().acceptForcedReleases();
 		}
 		ConfiguredTimeResolver times = new ConfiguredTimeResolver(settings::timesOfLock, properties);
 		LockInspection inspection = scanner.inspection(LockInspection.class);
-		return new LocksEndpoint(lockManager.engine(), () -> times.of(inspection.times()), transactions(beans));
+		return new LocksEndpoint(lockManager.engine(), () -> times.of(inspection.times()), transactions(beans),
+				ConnectedNodesFinder.agreement(beans));
 	}
 
 	/** Asks for the beans by name, because their classes need optional libraries. */

@@ -14,8 +14,10 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.set.NodeSetAgreement;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.RegisteredInstance;
 import io.quorumlock.node.set.RegisteredLockManager;
@@ -159,6 +161,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		}
 		this.detector.start(this.context.guard(), timers());
 		new QuorumCheck(mode).report(this);
+		this.context.guard().started();
 	}
 
 	/**
@@ -185,6 +188,11 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	/** Asks the nodes which instances are registered. */
 	public CompletableFuture<List<RegisteredInstance>> readInstances() {
 		return this.context.guard().readInstances();
+	}
+
+	/** Asks the nodes that are up whether all instances use the same nodes and quorum. */
+	public CompletableFuture<NodeSetAgreement> readAgreement(QuorumHealth health) {
+		return this.context.guard().readAgreement(health);
 	}
 
 	/** Returns what each node is, such as "PostgreSQL", by the name of the node. */

@@ -35,7 +35,8 @@ class UnusableNodesFailureAnalyzer extends AbstractFailureAnalyzer<UnusableNodes
 			case REPLICA -> "Connect to a server that accepts writes";
 			case REFUSED -> "Fix the problem that the reason names, in the server's configuration or on its disk";
 			case DUPLICATE -> "Remove one of the two names of this server from 'lock.nodes'";
-			case NODE_SET -> "Stop the other instance, or follow the steps on the page 'Stores' of the reference, or "
+			case NODE_SET -> "Correct or stop the instance whose settings are outdated, which may be this one. "
+					+ "To change them, follow the steps on the page 'Stores' of the reference, or "
 					+ "on the page of your store for a change of servers. If the instances differ only in their "
 					+ "servers, 'lock.node-set-conflict=warn' accepts that both may hold the same lock";
 			case CLOCK -> "Correct the clock of this machine or of the server, or raise 'lock.max-clock-skew' on "

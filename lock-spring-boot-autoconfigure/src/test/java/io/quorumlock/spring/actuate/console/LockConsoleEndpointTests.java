@@ -140,6 +140,11 @@ class LockConsoleEndpointTests {
 					(seen) -> seen.contains(">holder</span></th><td data-title=\"Library version\">" + version + "<")));
 			Await.until("it has left", () -> instances(asked), (seen) -> !seen.contains("holder"));
 			assertThat(instances(asked)).contains("data-instance=\"asked\"");
+			Await.until("the page shows the agreement", () -> instances(asked),
+					(seen) -> seen.contains("all agree") && seen.contains(">2 of <"));
+			Await.until("the endpoint shows it", () -> Requests.get(asked, "/actuator/locks").join().body(),
+					(seen) -> seen
+						.contains("\"instancesAgree\":true,\"instances\":[{\"instanceId\":\"asked\",\"nodes\":["));
 			assertThat(page(asked)).contains("Redis <small>", "a lock needs 2 votes");
 		});
 	}

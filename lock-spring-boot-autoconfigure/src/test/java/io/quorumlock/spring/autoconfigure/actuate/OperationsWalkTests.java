@@ -5,8 +5,10 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
@@ -62,7 +64,10 @@ class OperationsWalkTests {
 	private void walk(AssertableWebApplicationContext context) throws Exception {
 		LockManager locks = context.getBean(LockManager.class);
 		Lease lease = this.caller.submit(() -> locks.acquire(LeaseRequest.of("orders", "42"))).get();
-		assertShown(context, "curl localhost:8080/actuator/locks", body(context, LOCKS));
+		AtomicReference<String> listing = new AtomicReference<>("");
+		Await.until("all nodes have listed the instances", () -> listing.updateAndGet((last) -> body(context, LOCKS)),
+				(seen) -> seen.contains("\"instancesAgree\":true"));
+		assertShown(context, "curl localhost:8080/actuator/locks", listing.get());
 		assertShown(context, "curl 'localhost:8080/actuator/locks/orders?key=42'",
 				body(context, LOCKS + "/orders?key=42"));
 		FencingToken token = lease.fencingToken();
@@ -154,7 +159,7 @@ class OperationsWalkTests {
 						RedisLockAutoConfiguration.class, LocksEndpointAutoConfiguration.class,
 						LockAuditAutoConfiguration.class, AuditEventsEndpointAutoConfiguration.class))
 				.withPropertyValues("server.port=0", "management.endpoints.web.exposure.include=*",
-						"lock.nodes=" + String.join(",", quorum.uris()), "lock.namespace=shop",
+						"lock.nodes=" + String.join(",", new TreeSet<>(quorum.uris())), "lock.namespace=shop",
 						"lock.instance-id=shop-1", "lock.audit.type=memory", "lock.locks.orders.max-hold=10m")
 				.withPropertyValues(properties)
 				.run(walk::take);

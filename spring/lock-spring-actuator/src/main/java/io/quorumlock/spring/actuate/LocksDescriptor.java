@@ -15,10 +15,16 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  *
  * @param locks the locks that this instance holds or waits for, the longest held first
  * @param methods the durations of annotated methods, by lock name, method and attribute
+ * @param instancesAgree whether all instances are known to use the nodes and the quorum
+ * of this instance. Like the following components, it is {@code null} if the application
+ * has built its lock manager itself
+ * @param disagreement what differs or is unknown, unless the instances agree
+ * @param instances the instances that are registered in the store
  */
 public record LocksDescriptor(String instanceId, String namespace, int quorum, int held, int waiting,
-		List<LockDescriptor> locks,
-		Map<String, Map<String, Map<String, ConfiguredTime>>> methods) implements OperationResponseBody {
+		List<LockDescriptor> locks, Map<String, Map<String, Map<String, ConfiguredTime>>> methods,
+		@Nullable Boolean instancesAgree, @Nullable String disagreement,
+		@Nullable List<InstanceDescriptor> instances) implements OperationResponseBody {
 
 	/** A lock, with the number of callers of this instance that wait for it. */
 	public record LockDescriptor(String name, List<String> keys, String scope, @Nullable HoldingDescriptor holding,

@@ -7,12 +7,15 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
 import io.quorumlock.LockScope;
+import io.quorumlock.QuorumHealth;
+import io.quorumlock.node.set.NodeSetAgreement;
 import io.quorumlock.quorum.engine.ForcedReleaseReport;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.spring.actuate.LocksDescriptor.HoldingDescriptor;
@@ -51,23 +54,37 @@ public class LocksEndpoint {
 
 	private final BlockingTransactions transactions;
 
+	/** Is {@code null} if the application has built its lock manager itself. */
+	private final @Nullable AgreementSource agreement;
+
 	public LocksEndpoint(LockEngine engine, Supplier<Map<String, Map<String, Map<String, ConfiguredTime>>>> methods,
-			BlockingTransactions transactions) {
+			BlockingTransactions transactions, @Nullable AgreementSource agreement) {
+		this.agreement = agreement;
 		this.transactions = transactions;
 		this.engine = engine;
 		this.methods = methods;
 	}
 
 	/**
-	 * Returns the locks that this instance holds or waits for, the longest held first.
+	 * Returns the locks that this instance holds or waits for, the longest held first,
+	 * and the nodes of all instances.
 	 */
 	@ReadOperation
 	public LocksDescriptor locks() {
+		NodeSetAgreement found = (this.agreement != null) ? this.agreement.await(probe()) : null;
 		List<LockStatus> locks = this.engine.monitor().locks();
 		return new LocksDescriptor(this.engine.settings().instanceId(), this.engine.settings().namespace(),
 				this.engine.settings().quorum(), (int) locks.stream().filter((lock) -> lock.holding() != null).count(),
 				locks.stream().mapToInt(LockStatus::waiting).sum(),
-				locks.stream().sorted(LONGEST_FIRST).limit(MOST).map(this::describe).toList(), this.methods.get());
+				locks.stream().sorted(LONGEST_FIRST).limit(MOST).map(this::describe).toList(), this.methods.get(),
+				(found != null) ? found.agreed() : null, (found != null) ? found.disagreement() : null,
+				(found != null) ? InstanceDescriptor.of(found) : null);
+	}
+
+	private CompletableFuture<QuorumHealth> probe() {
+		CompletableFuture<QuorumHealth> health = new CompletableFuture<>();
+		this.engine.probe(health::complete);
+		return health;
 	}
 
 	private LockDescriptor describe(LockStatus status) {

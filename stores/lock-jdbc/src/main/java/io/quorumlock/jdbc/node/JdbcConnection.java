@@ -30,6 +30,7 @@ import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.node.worker.WorkerConnection;
 import io.quorumlock.time.Ticker;
@@ -368,7 +369,7 @@ final class JdbcConnection implements WorkerConnection {
 	}
 
 	@Override
-	public Optional<Map<String, Duration>> members(RegisteredLockManager self) throws SQLException {
+	public Optional<Map<String, RegistryEntry>> members(RegisteredLockManager self) throws SQLException {
 		return this.hasInstances ? this.listing.read(self.namespace()) : Optional.of(Map.of());
 	}
 

@@ -12,6 +12,7 @@ import java.util.TreeMap;
 
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
+import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.node.set.RegistryRules;
 import org.jspecify.annotations.Nullable;
 
@@ -202,17 +203,20 @@ public final class InstanceRows {
 	}
 
 	/**
-	 * Returns for how long the entry of each instance that keeps its locks here still
-	 * counts, by the ids of the entries.
+	 * Returns the entry of each instance that keeps its locks here, by the ids of the
+	 * entries.
 	 */
-	public Map<String, Duration> residents(String namespace) throws SQLException {
-		Map<String, Duration> residents = new HashMap<>();
+	public Map<String, RegistryEntry> residents(String namespace) throws SQLException {
+		Map<String, RegistryEntry> residents = new HashMap<>();
+		String identity = storedIdentity();
 		try (ResultSet row = rows(
-				"select instance, expires_at - " + this.now
+				"select instance, format, expires_at - " + this.now
 						+ " from lock_instance where namespace = ? and format not like ? and expires_at > " + this.now,
 				namespace, ELSEWHERE + "%")) {
 			while (row.next()) {
-				residents.put(row.getString(1), Duration.ofMillis(row.getLong(2)));
+				String id = row.getString(1);
+				residents.put(id,
+						new RegistryEntry(nodeSet(id, row.getString(2), identity), Duration.ofMillis(row.getLong(3))));
 			}
 		}
 		return residents;

@@ -95,7 +95,8 @@ abstract class DatabaseNodeContract extends LeaseNodeContract {
 				.containsExactly("bob", "cy", "di", "ed");
 			this.database.execute("update lock_instance set expires_at = 1 where instance = 'cy/0c'");
 			assertThat(instances.residents("fleet")).containsOnlyKeys("ann/0a", "bob/0b", "di/0d")
-				.allSatisfy((id, left) -> assertThat(left).isPositive().isLessThanOrEqualTo(self.lifetime()));
+				.allSatisfy(
+						(id, entry) -> assertThat(entry.remaining()).isPositive().isLessThanOrEqualTo(self.lifetime()));
 		}
 		finally {
 			this.database.execute("delete from lock_instance where namespace = 'fleet'");

@@ -3,13 +3,13 @@ package io.quorumlock.jdbc.node;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
 
 import javax.sql.DataSource;
 
 import io.quorumlock.node.set.RegisteredLockManager;
+import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.TestTimeouts;
@@ -62,7 +62,7 @@ class InstanceListingTests {
 		}
 	}
 
-	private static Optional<Map<String, Duration>> members(DatabaseClient client) {
+	private static Optional<Map<String, RegistryEntry>> members(DatabaseClient client) {
 		return client.node.ask((connection) -> connection.members(SELF)).toCompletableFuture().join();
 	}
 

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.node.worker.PendingOperation;
 import io.quorumlock.node.worker.WorkerConnection;
 import io.quorumlock.node.worker.WorkerConnection.Purged;
@@ -76,7 +77,7 @@ final class RecordConnection implements WorkerConnection {
 	}
 
 	@Override
-	public Optional<Map<String, Duration>> members(RegisteredLockManager self) {
+	public Optional<Map<String, RegistryEntry>> members(RegisteredLockManager self) {
 		return Optional.of(ask(() -> this.instances.residents(self)));
 	}
 

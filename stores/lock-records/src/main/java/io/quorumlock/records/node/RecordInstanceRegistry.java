@@ -11,6 +11,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.node.set.RegistryRules;
 import io.quorumlock.records.node.RecordStore.Reading;
 import io.quorumlock.records.node.RecordStore.Stored;
@@ -105,15 +106,16 @@ public final class RecordInstanceRegistry {
 	}
 
 	/**
-	 * Returns for how long the entry of each instance that keeps its locks in this store
-	 * still counts, by the ids of the members in the namespace of the given member.
+	 * Returns the entry of each instance that keeps its locks in this store, by the ids
+	 * of the members in the namespace of the given member.
 	 */
-	Map<String, Duration> residents(RegisteredLockManager self) {
+	Map<String, RegistryEntry> residents(RegisteredLockManager self) {
 		long now = nowMillis(read(self));
-		Map<String, Duration> residents = new LinkedHashMap<>();
+		Map<String, RegistryEntry> residents = new LinkedHashMap<>();
 		forEachUnexpired(self, now, (id, entry) -> {
 			if (!entry.isElsewhere()) {
-				residents.put(id, Duration.ofMillis(entry.expiresAt() - now));
+				residents.put(id, new RegistryEntry(PeerNodeSet.read(id, entry.nodes()),
+						Duration.ofMillis(entry.expiresAt() - now)));
 			}
 		});
 		return residents;

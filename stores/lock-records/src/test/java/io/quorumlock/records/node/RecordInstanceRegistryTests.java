@@ -7,6 +7,7 @@ import java.util.Map;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.records.node.RecordStore.Stored;
 import io.quorumlock.records.testing.MemoryRecords;
 import io.quorumlock.testing.ManualTicker;
@@ -52,7 +53,8 @@ class RecordInstanceRegistryTests {
 		this.instances.meet(ANN, "abc", nodes("ann", "abc"), false);
 		this.instances.readPeers(BOB, nodes("bob", "def"));
 		this.time.advance(Duration.ofMinutes(1));
-		assertThat(this.instances.residents(ANN)).isEqualTo(Map.of(ANN.id(), Duration.ofMinutes(2)));
+		assertThat(this.instances.residents(ANN))
+			.isEqualTo(Map.of(ANN.id(), new RegistryEntry(nodes("ann", "abc"), Duration.ofMinutes(2))));
 		this.time.advance(Duration.ofMinutes(2));
 		assertThat(this.instances.residents(ANN)).isEmpty();
 	}

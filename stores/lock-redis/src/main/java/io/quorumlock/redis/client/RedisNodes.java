@@ -79,6 +79,7 @@ public final class RedisNodes implements AutoCloseable {
 			parts.add(new LettuceLeaseNode((i > 0) ? address.name() + "#" + i : address.name(), address.uris(),
 					LeaseScript.key(i), client, settings, (i > 0) ? new ServerIdentityTracker() : servers, timers()));
 		}
+		this.guard.list(address.name(), address.name());
 		this.connections.addAll(parts);
 		this.nodes.add((parts.size() > 1) ? new ShardedNode(address.name(), List.copyOf(parts)) : parts.get(0));
 	}

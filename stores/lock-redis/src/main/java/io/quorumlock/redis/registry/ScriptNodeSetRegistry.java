@@ -18,6 +18,7 @@ import io.quorumlock.node.set.NodeSetRegistry;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.node.set.RegisteredPeers;
+import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.script.ServerError;
 import org.slf4j.Logger;
@@ -148,7 +149,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	}
 
 	@Override
-	public CompletionStage<Map<String, Duration>> members() {
+	public CompletionStage<Map<String, RegistryEntry>> members() {
 		try {
 			return this.connection.evaluate(LISTING, new String[] { PEERS_KEY + this.member.namespace() })
 				.thenApply(ScriptNodeSetRegistry::readMembers);
@@ -158,10 +159,12 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 		}
 	}
 
-	private static Map<String, Duration> readMembers(List<Object> answer) {
-		Map<String, Duration> members = new HashMap<>();
-		for (int i = 0; i + 1 < answer.size(); i += 2) {
-			members.put(String.valueOf(answer.get(i)), Duration.ofMillis((Long) answer.get(i + 1)));
+	private static Map<String, RegistryEntry> readMembers(List<Object> answer) {
+		Map<String, RegistryEntry> members = new HashMap<>();
+		for (int i = 0; i + 2 < answer.size(); i += 3) {
+			String id = String.valueOf(answer.get(i));
+			members.put(id, new RegistryEntry(PeerNodeSet.read(id, String.valueOf(answer.get(i + 2))),
+					Duration.ofMillis((Long) answer.get(i + 1))));
 		}
 		return members;
 	}

@@ -2,7 +2,7 @@
 --
 -- KEYS[1]  hash: instance -> time until which it counts (in milliseconds), and its node set
 --
--- Answers each instance whose entry has not expired, followed by the milliseconds that are left.
+-- Answers each instance whose entry has not expired, followed by the milliseconds that are left and by its node set.
 
 local read = redis.call('TIME')
 local now = tonumber(read[1]) * 1000 + math.floor(tonumber(read[2]) / 1000)
@@ -14,6 +14,7 @@ for i = 1, #entries, 2 do
 	if last > now then
 		answer[#answer + 1] = entries[i]
 		answer[#answer + 1] = last - now
+		answer[#answer + 1] = string.match(entries[i + 1], ' (.*)$')
 	end
 end
 return answer

@@ -67,7 +67,7 @@ class NodeSetRegistryTests {
 				one.awaitConnected(0, 1, 2);
 				other.start();
 				other.awaitConnected(0, 1);
-				other.awaitStatus(2, "not used until instance one is gone: this instance needs 2 of [node-0, node-1, "
+				other.awaitStatus(2, "not used until the instances agree: this instance needs 2 of [node-0, node-1, "
 						+ "node-3], instance one needs 2 of [node-0, node-1, node-2]");
 			}
 			other.awaitConnected(0, 1, 2);

@@ -117,9 +117,10 @@ final class ConsolePage {
 				</html>
 				""".formatted(Html.escape(this.overview.namespace()), this.links.files(),
 				badge(this.overview.instance()), this.overview.at(), this.clock.format(this.overview.at()),
-				String.join("\n", summary(), this.overview.store().html(),
-						(this.running != null) ? this.running.html(this::badge) : "", roles(),
-						this.jobs.html(this::badge), locks(), waits(), losses()));
+				String.join(
+						"\n", summary(), this.overview.store().html(), (this.running != null)
+								? this.running.html(this::badge, this.overview.store().hasSeveralNodes()) : "",
+						roles(), this.jobs.html(this::badge), locks(), waits(), losses()));
 	}
 
 	private String summary() {

@@ -22,7 +22,7 @@ import io.quorumlock.election.Candidate;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.RoleStatus;
-import io.quorumlock.node.set.RegisteredInstance;
+import io.quorumlock.node.set.NodeSetAgreement;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.spring.actuate.EndpointWait;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
@@ -112,8 +112,6 @@ public class LockConsoleEndpoint {
 	private String read() throws InterruptedException {
 		this.history.ask();
 		CompletableFuture<List<JobStatus>> jobs = this.coordinator.readStatus();
-		CompletableFuture<List<RegisteredInstance>> registered = (this.store != null) ? this.store.instances().get()
-				: null;
 		CompletableFuture<QuorumHealth> probe = new CompletableFuture<>();
 		this.engine.probe(probe::complete);
 		HeldLocks held = await(this.engine.monitor().heldLocks(), new HeldLocks(List.of(), false));
@@ -124,15 +122,17 @@ public class LockConsoleEndpoint {
 		ConsoleOverview overview = overview(held, health);
 		return new ConsolePage(overview,
 				new JobTable(await(jobs, this.coordinator.status()), overview.at(), this.links.jobs()),
-				(registered != null) ? instances(registered, held, health) : null, this.links, this.history::isOfJob)
+				(this.store != null) ? instances(this.store, held, health) : null, this.links, this.history::isOfJob)
 			.html();
 	}
 
-	private static InstanceTable instances(CompletionStage<List<RegisteredInstance>> registered, HeldLocks held,
-			QuorumHealth health) throws InterruptedException {
+	private static InstanceTable instances(ConsoleStoreInfo store, HeldLocks held, QuorumHealth health)
+			throws InterruptedException {
+		NodeSetAgreement agreement = store.agreement().await(CompletableFuture.completedFuture(health));
 		if (health.nodes().stream().filter(NodeHealth::up).count() < health.needed()) {
 			// The page must not wait a second time for nodes that do not answer
-			return new InstanceTable(null, Set.of());
+			return new InstanceTable(agreement.instances().isEmpty() ? null : agreement.instances(), Set.of(),
+					agreement.disagreement());
 		}
 		// The holder of a global lock may belong to another application
 		Set<String> active = held.locks()
@@ -141,7 +141,10 @@ public class LockConsoleEndpoint {
 			.flatMap((lock) -> lock.holders().stream())
 			.map(HolderOrWaiter::instanceId)
 			.collect(Collectors.toSet());
-		return new InstanceTable(EndpointWait.await(registered), active);
+		// If a node is too slow for the agreement, a quorum may still list the instances
+		return new InstanceTable(
+				agreement.instances().isEmpty() ? EndpointWait.await(store.instances().get()) : agreement.instances(),
+				active, agreement.disagreement());
 	}
 
 	private static <T> T await(CompletionStage<T> stage, T otherwise) throws InterruptedException {

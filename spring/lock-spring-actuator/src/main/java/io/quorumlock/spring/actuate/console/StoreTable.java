@@ -5,6 +5,7 @@ import java.util.Map;
 
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
+import io.quorumlock.node.NodeProblem;
 
 /**
  * Renders the state of the store. It speaks of nodes and votes only if there are several
@@ -30,7 +31,7 @@ record StoreTable(QuorumHealth health, Map<String, String> products) {
 		NodeHealth node = this.health.nodes().get(0);
 		String product = Html.escape(this.products.getOrDefault(node.node(), "The store"));
 		if (!node.up()) {
-			return Html.tile("bad", "Store", product + " is down", NO_LOCKS);
+			return Html.tile("bad", "Store", product + (isUnused(node) ? " is not used" : " is down"), NO_LOCKS);
 		}
 		return node.voting() ? Html.tile("good", "Store", product + " is up", "locks can be acquired")
 				: Html.tile("bad", "Store", product + " is not ready", NO_LOCKS + " yet");
@@ -61,9 +62,16 @@ record StoreTable(QuorumHealth health, Map<String, String> products) {
 	}
 
 	private String state(NodeHealth node) {
+		if (isUnused(node)) {
+			return Html.state("warn", "not used") + " " + Html.words(node.detail());
+		}
 		String word = !node.up() ? Html.state("bad", "down") : node.voting()
 				? Html.state("good", hasSeveralNodes() ? "votes" : "up") : Html.state("warn", "quarantined");
 		return word + " " + Html.words(node.detail());
+	}
+
+	private static boolean isUnused(NodeHealth node) {
+		return node.detail().contains(NodeProblem.LISTS_DIFFER);
 	}
 
 }

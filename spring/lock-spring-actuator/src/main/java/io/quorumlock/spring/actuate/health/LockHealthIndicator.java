@@ -3,13 +3,18 @@ package io.quorumlock.spring.actuate.health;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
+import io.quorumlock.node.set.NodeSetAgreement;
+import io.quorumlock.spring.actuate.AgreementSource;
+import io.quorumlock.spring.actuate.InstanceDescriptor;
 import io.quorumlock.spring.actuate.health.HealthReport.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -21,9 +26,10 @@ import org.jspecify.annotations.Nullable;
  * the store does not fail over
  * @param conflict supplies the reason why locks may be held twice, or {@code null} if
  * there is none
+ * @param agreement {@code null} if the application has built its lock manager itself
  */
 public record LockHealthIndicator(LockManager lockManager, @Nullable String failover,
-		Supplier<@Nullable String> conflict) implements Callable<HealthReport> {
+		Supplier<@Nullable String> conflict, @Nullable AgreementSource agreement) implements Callable<HealthReport> {
 
 	// A lock manager normally answers within the node timeout. This limit only guards
 	// against a lock manager that hangs
@@ -40,6 +46,9 @@ public record LockHealthIndicator(LockManager lockManager, @Nullable String fail
 		details.put("nodesNeeded", health.needed());
 		details.put("nodesVoting", health.voting());
 		details.put("nodes", nodes);
+		if (this.agreement != null) {
+			details.putAll(details(this.agreement.await(CompletableFuture.completedFuture(health))));
+		}
 		String conflict = this.conflict.get();
 		if (conflict != null) {
 			details.put("conflict", "Locks may be held twice: " + conflict);
@@ -63,6 +72,21 @@ public record LockHealthIndicator(LockManager lockManager, @Nullable String fail
 			details.put("detail", node.detail());
 		}
 		return details;
+	}
+
+	private static Map<String, Object> details(NodeSetAgreement agreement) {
+		Map<String, Object> details = new LinkedHashMap<>();
+		details.put("instancesAgree", agreement.agreed());
+		if (agreement.disagreement() != null) {
+			details.put("disagreement", agreement.disagreement());
+		}
+		details.put("instances", InstanceDescriptor.of(agreement).stream().map(LockHealthIndicator::details).toList());
+		return details;
+	}
+
+	private static Map<String, Object> details(InstanceDescriptor instance) {
+		return new TreeMap<>(
+				Map.of("instanceId", instance.instanceId(), "nodes", instance.nodes(), "quorum", instance.quorum()));
 	}
 
 }

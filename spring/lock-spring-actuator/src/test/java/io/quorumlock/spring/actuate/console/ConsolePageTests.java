@@ -15,6 +15,8 @@ import io.quorumlock.LockName;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.election.Leader;
+import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredInstance;
 import io.quorumlock.status.HeldLock;
 import io.quorumlock.status.HeldLocks;
@@ -29,6 +31,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link ConsolePage}, without nodes.
  */
 class ConsolePageTests {
+
+	private static final PeerNodeSet NODES = PeerNodeSet.read("any", "1 2 a1@x b2@y");
 
 	private static final Instant NOW = Instant.parse("2026-12-22T03:00:00Z");
 
@@ -56,7 +60,7 @@ class ConsolePageTests {
 					new NodeHealth("two", true, false, Duration.ofMillis(1), "CLOSED", ""),
 					new NodeHealth("three", false, false, null, "OPEN", "connection refused")));
 
-	private InstanceTable instances = new InstanceTable(List.of(), Set.of());
+	private InstanceTable instances = new InstanceTable(List.of(), Set.of(), null);
 
 	@Test
 	void lossesAndWaitsOfOneInstanceDoNotPassForThoseOfAll() {
@@ -158,20 +162,32 @@ class ConsolePageTests {
 
 	@Test
 	void runningInstancesComeFirstAndARestartedOneIsListedOnce() {
-		this.instances = new InstanceTable(List.of(new RegisteredInstance("a", "0.5", Duration.ofSeconds(90), true),
-				new RegisteredInstance("b", "0.4", Duration.ofSeconds(8), false),
-				new RegisteredInstance("b", "0.5", Duration.ZERO, false),
-				new RegisteredInstance("c", null, Duration.ofSeconds(3), false)), Set.of("b", "d"));
-		assertThat(text()).contains("Last seen b 0.5 running just now c unknown running 3 s ago "
-				+ "d unknown holds a lock or leads a 0.5 silent probably stopped 90 s ago Locks");
-		this.instances = new InstanceTable(null, Set.of());
-		assertThat(text()).contains("Instances Unknown, because the store has not answered or has refused");
+		this.instances = new InstanceTable(
+				List.of(new RegisteredInstance("a", "0.5", Duration.ofSeconds(90), true, NODES),
+						new RegisteredInstance("b", "0.4", Duration.ofSeconds(8), false, NODES),
+						new RegisteredInstance("b", "0.5", Duration.ZERO, false, NODES),
+						new RegisteredInstance("c", null, Duration.ofSeconds(3), false, NODES)),
+				Set.of("b", "d"), null);
+		assertThat(text()).contains("Last seen b 0.5 running 2 of x , y just now c unknown running 2 of x , y 3 s ago "
+				+ "d unknown holds a lock or leads unknown a 0.5 silent probably stopped 2 of x , y 90 s ago all agree");
+		this.instances = new InstanceTable(null, Set.of(), "No answer");
+		assertThat(text()).contains("Instances Unknown, because the store has not answered or has refused",
+				"no agreement No answer.");
+	}
+
+	@Test
+	void nodeThatIsOnlyRefusedIsNotCalledDown() {
+		this.health = new QuorumHealth(1, List.of(new NodeHealth("db", false, false, null, "CLOSED",
+				"not connected (" + NodeProblem.LISTS_DIFFER + ")")));
+		assertThat(text()).contains("PostgreSQL is not used", "db not used").doesNotContain("down");
 	}
 
 	@Test
 	void instancesFromTheStoreStayText() {
-		this.instances = new InstanceTable(List.of(new RegisteredInstance("\"><i>", "<u>", Duration.ZERO, false),
-				new RegisteredInstance("<i>".repeat(20), null, Duration.ZERO, true)), Set.of("<s>"));
+		this.instances = new InstanceTable(
+				List.of(new RegisteredInstance("\"><i>", "<u>", Duration.ZERO, false, NODES),
+						new RegisteredInstance("<i>".repeat(20), null, Duration.ZERO, true, NODES)),
+				Set.of("<s>"), "<u>");
 		assertThat(html()).contains("&quot;&gt;&lt;i&gt;", "&lt;u&gt;", "&lt;s&gt;")
 			.doesNotContain("<i>", "<u>", "<s>");
 	}

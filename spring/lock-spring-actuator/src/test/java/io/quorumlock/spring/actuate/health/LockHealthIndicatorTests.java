@@ -58,8 +58,19 @@ class LockHealthIndicatorTests {
 		assertThat(health(broken).getStatus()).isEqualTo(Status.DOWN);
 	}
 
+	@Test
+	void failedListingIsNoAgreementAndLeavesTheStatusAlone() throws Exception {
+		this.locks.health = new QuorumHealth(1, List.of(UP));
+		HealthReport report = new LockHealthIndicator(this.locks, null, () -> null,
+				(health) -> CompletableFuture.failedFuture(new IllegalStateException("closed")))
+			.call();
+		assertThat(report.status()).isEqualTo(HealthReport.Status.UP);
+		assertThat(report.details()).containsEntry("instancesAgree", false).containsKey("disagreement");
+	}
+
 	private static Health health(LockManager locks) {
-		return ((HealthIndicator) new HealthIndicatorFactoryBean(() -> new LockHealthIndicator(locks, null, () -> null))
+		return ((HealthIndicator) new HealthIndicatorFactoryBean(
+				() -> new LockHealthIndicator(locks, null, () -> null, null))
 			.getObject()).health();
 	}
 
