@@ -31,7 +31,7 @@ class PropertyChecks implements EnvironmentAware, BeanFactoryPostProcessor, Conf
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
 		LegacyProperties.apply(environment());
-		UnknownPropertyCheck.check(environment(), beans.getBeanClassLoader());
+		UnknownPropertyCheck.check(environment(), beans);
 	}
 
 	@Override

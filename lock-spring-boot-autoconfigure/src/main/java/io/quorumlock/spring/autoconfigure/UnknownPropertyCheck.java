@@ -4,15 +4,18 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
@@ -22,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName.Form;
@@ -31,26 +35,21 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Logs one warning that lists misspelled properties. Applications may have their own
  * properties that begin with {@code lock}. An unknown property is therefore reported only
- * if it is inside one of this library's groups, such as {@code lock.leader}, or if its
- * name is close to that of a known property.
+ * if it is inside one of this library's groups, such as {@code lock.leader}, if its name
+ * is close to that of a known property, or if it is a {@linkplain PropertyGuessResolver
+ * guess}. A property that {@linkplain PropertyUseFinder the application reads} is not
+ * reported.
  */
 final class UnknownPropertyCheck {
 
 	private static final Logger logger = LoggerFactory.getLogger(UnknownPropertyCheck.class);
 
 	private static final ConfigurationPropertyName LOCK = ConfigurationPropertyName.of("lock");
-
-	/**
-	 * Names that users know from other libraries or may guess, each with the property
-	 * that they mean.
-	 */
-	private static final Map<String, String> SYNONYMS = Map.of("ttl", "lease-time", "expiry", "lease-time",
-			"lockatmostfor", "lease-time", "lockatleastfor", "min-hold", "timeout", "wait-time", "waittimeout",
-			"wait-time", "url", "nodes", "uri", "nodes", "host", "nodes");
 
 	/**
 	 * Matches the environment variables that Kubernetes sets for each service. A service
@@ -62,18 +61,20 @@ final class UnknownPropertyCheck {
 	private UnknownPropertyCheck() {
 	}
 
-	static void check(ConfigurableEnvironment environment, @Nullable ClassLoader loader) {
+	static void check(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+		ClassLoader loader = beans.getBeanClassLoader();
 		Map<String, Type> root = root(loader);
+		PropertyGuessResolver guesses = new PropertyGuessResolver(paths(root).toList());
+		SingletonSupplier<PropertyUseFinder> uses = SingletonSupplier
+			.of(() -> new PropertyUseFinder(environment, beans, propertiesClasses(loader)));
 		Set<String> advice = new TreeSet<>();
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
 			if (source instanceof IterableConfigurationPropertySource names) {
 				boolean areVariables = source.getUnderlyingSource() instanceof SystemEnvironmentPropertySource;
 				names.stream().filter(LOCK::isAncestorOf).forEach((name) -> {
-					if (areVariables) {
-						checkVariable(root, name, 1, advice);
-					}
-					else {
-						check(root, name, 1, advice);
+					Set<String> found = adviceFor(name, areVariables, root, guesses);
+					if (!found.isEmpty() && !uses.obtain().isUsed(name)) {
+						advice.addAll(found);
 					}
 				});
 			}
@@ -85,6 +86,44 @@ final class UnknownPropertyCheck {
 		if (!advice.isEmpty()) {
 			logger.warn("Properties without an effect are set. {}", String.join(" ", advice));
 		}
+	}
+
+	private static Set<String> adviceFor(ConfigurationPropertyName name, boolean isVariable, Map<String, Type> root,
+			PropertyGuessResolver guesses) {
+		// All entries of a list get the same advice
+		int end = 1;
+		StringBuilder letters = new StringBuilder();
+		while (end < name.getNumberOfElements() && !name.isNumericIndex(end)) {
+			letters.append(name.getElement(end++, Form.UNIFORM));
+		}
+		PropertyGuessResolver.Meaning meaning = guesses.resolve(letters.toString());
+		Set<String> advice = new TreeSet<>();
+		if (meaning != null && !(isVariable && OF_KUBERNETES.matcher(name.toString()).find())) {
+			UnaryOperator<String> written = (property) -> isVariable ? variable(property) : "'" + property + "'";
+			advice.add(written.apply(name.chop(end).toString()) + ": did you mean "
+					+ written.apply("lock." + meaning.property()) + "?" + meaning.explanation());
+		}
+		else if (isVariable) {
+			checkVariable(root, name, 1, advice);
+		}
+		else {
+			check(root, name, 1, advice);
+		}
+		return advice;
+	}
+
+	/** Returns the names of the properties in a group and in its subgroups. */
+	private static Stream<String> paths(Map<String, Type> group) {
+		return group.entrySet()
+			.stream()
+			.flatMap((member) -> (member.getValue() instanceof Class<?> type && type.isRecord())
+					? paths(members(type)).map((path) -> member.getKey() + "." + path) : Stream.of(member.getKey()));
+	}
+
+	private static Set<Class<?>> propertiesClasses(@Nullable ClassLoader loader) {
+		Set<Class<?>> classes = new HashSet<>(Set.of(LockProperties.class));
+		StoreTypes.load(loader).all().forEach((store) -> classes.addAll(store.properties().values()));
+		return classes;
 	}
 
 	/** Returns the properties and groups directly below {@code lock}, of all stores. */
@@ -131,8 +170,8 @@ final class UnknownPropertyCheck {
 
 	/**
 	 * Checks a property that comes from an environment variable. Such a name does not
-	 * distinguish dashes from dots, so it is reported only inside one of this library's
-	 * groups.
+	 * distinguish dashes from dots, so a misspelling is reported only inside one of this
+	 * library's groups.
 	 */
 	private static void checkVariable(Map<String, Type> group, ConfigurationPropertyName name, int at,
 			Set<String> advice) {
@@ -150,7 +189,7 @@ final class UnknownPropertyCheck {
 			}
 		}
 		if (at > 1 && !words.isEmpty() && !OF_KUBERNETES.matcher(name.toString()).find()) {
-			String close = closest(group, words.toString());
+			String close = closest(group, words.toString(), true);
 			advice.add(variable(name.toString()) + (close.isEmpty() ? " is unknown."
 					: ": did you mean " + variable(name.chop(at) + "." + close) + "?"));
 		}
@@ -172,7 +211,9 @@ final class UnknownPropertyCheck {
 	private static void advise(Map<String, Type> group, ConfigurationPropertyName name, int at, Set<String> advice) {
 		int last = name.getNumberOfElements() - 1;
 		String parent = name.chop(at).toString();
-		String close = closest(group, name.getElement(at, Form.UNIFORM));
+		String word = name.getElement(at, Form.UNIFORM);
+		// A synonym directly below "lock" is a guess only if nothing follows it
+		String close = closest(group, word, at > 1);
 		if (at > 2 && last > at && find(group, name.getElement(last, Form.UNIFORM)) != null) {
 			String key = IntStream.range(at - 1, last)
 				.mapToObj((i) -> name.getElement(i, Form.ORIGINAL))
@@ -188,10 +229,11 @@ final class UnknownPropertyCheck {
 		}
 	}
 
-	private static String closest(Map<String, Type> group, String wrong) {
+	private static String closest(Map<String, Type> group, String wrong, boolean withSynonyms) {
 		return group.keySet()
 			.stream()
-			.filter((known) -> known.equals(SYNONYMS.get(wrong)) || isClose(wrong, known.replace("-", "")))
+			.filter((known) -> (withSynonyms && PropertyGuessResolver.isSynonym(wrong, known))
+					|| isClose(wrong, known.replace("-", "")))
 			.min(Comparator.comparingInt((known) -> distance(wrong, known)))
 			.orElse("");
 	}
