@@ -20,6 +20,7 @@
 		<maven.install.skip>true</maven.install.skip>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
 		<maven.source.skip>true</maven.source.skip>
+		<testcontainers-junit>junit-jupiter</testcontainers-junit>
 	</properties>
 
 	<dependencies>
@@ -136,7 +137,7 @@
 		</dependency>
 		<dependency>
 			<groupId>org.testcontainers</groupId>
-			<artifactId>testcontainers</artifactId>
+			<artifactId>${testcontainers-junit}</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -225,6 +226,9 @@
 					<name>quorumLockOnBoot4</name>
 				</property>
 			</activation>
+			<properties>
+				<testcontainers-junit>testcontainers-junit-jupiter</testcontainers-junit>
+			</properties>
 			<dependencies>
 				<dependency>
 					<groupId>org.springframework.batch</groupId>
