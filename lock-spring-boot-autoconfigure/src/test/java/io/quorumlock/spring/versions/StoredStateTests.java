@@ -196,9 +196,9 @@ class StoredStateTests {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);
 			// Mail lasts for a minute at most, and has to outlast the test
-			new JdbcTemplate(new DriverManagerDataSource(store.url())).update(
-					"update lock_session set expires_at = expires_at + ? where id like '@command:%' or id like '@notice:%'",
-					Duration.ofDays(1).toMillis());
+			new JdbcTemplate(new DriverManagerDataSource(store.url()))
+				.update("update lock_session set expires_at = expires_at + ? "
+						+ "where id like '@command:%' or id like '@notice:%'", Duration.ofDays(1).toMillis());
 			try (ConfigurableApplicationContext context = start(store)) {
 				assertMarkerLetsTheStoreVote(context);
 				Mailbox.Mail mail = Letters.ask(context, (mailbox) -> mailbox.read(true));
