@@ -43,7 +43,9 @@ import org.jspecify.annotations.Nullable;
  * A node is used only after the set that includes it has been registered there. In a
  * conflict, the newcomer gives way, so that a misconfigured instance does not take the
  * locks away from running instances. Nodes are compared by an identity that is stored on
- * the server, because instances may reach the same server under different addresses.
+ * the server, because instances may reach the same server under different addresses. The
+ * {@link ConflictMemory} keeps a conflict while the nodes that could show it are
+ * unreadable.
  * <p>
  * All nodes of a quorum share one guard. It is used on the engine's thread only, unless a
  * method says otherwise.
@@ -98,8 +100,8 @@ public final class NodeSetGuard {
 	public NodeSetGuard(NodeSetGuardSettings settings, Timers timers) {
 		this.settings = settings;
 		this.timers = timers;
-		this.reports = new PeerReports(settings.elsewhere());
-		this.reporter = new ConflictReporter(this.reports, this.listed);
+		this.reports = new PeerReports(settings, this.listed);
+		this.reporter = new ConflictReporter(this.reports, this.listed, timers);
 		this.agreement = new AgreementCheck(member().id(), this.listed, this.reports, timers, this::newQuery);
 		this.ticksPerLifetime = Math.max(MIN_TICKS, settings.member().lifetime().dividedBy(settings.pause()));
 		this.registered = self();
@@ -310,6 +312,9 @@ public final class NodeSetGuard {
 			this.reporter.review(self());
 			return other;
 		}
+		if (this.hasStarted) {
+			this.reporter.givesWay(self(), member().lifetime());
+		}
 		String reason = this.reporter.refusal(with(node, identity), other);
 		List<String> names = new ArrayList<>(this.nodes.keySet());
 		Collections.reverse(names);
@@ -456,6 +461,7 @@ public final class NodeSetGuard {
 		if (used != null && used.registry == registry) {
 			used.registry = null;
 			used.lostAt = this.ticks;
+			this.reports.lost(node);
 		}
 	}
 

@@ -1,6 +1,8 @@
 package io.quorumlock.node.set;
 
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -8,26 +10,47 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * The node sets of the other instances, as each node has reported them last. Times are
- * ticks of the {@link NodeSetGuard}. Engine thread only.
+ * The node sets of the other instances, as each node has reported them last, and the
+ * conflicts that the {@link ConflictMemory} keeps beyond that. Times are ticks of the
+ * {@link NodeSetGuard}. Engine thread only.
  */
 final class PeerReports {
 
-	private final Map<String, Report> reports = new HashMap<>();
+	/** The first tick may follow at once, so only two ticks include a whole interval. */
+	private static final int RETURN_TICKS = 2;
+
+	private final Map<String, NodeReport> reports = new HashMap<>();
 
 	private final Supplier<List<PeerNodeSet>> elsewhere;
 
-	/**
-	 * Creates an empty collection.
-	 * @param elsewhere supplies the instances that were last seen in other stores
-	 */
-	PeerReports(Supplier<List<PeerNodeSet>> elsewhere) {
-		this.elsewhere = elsewhere;
+	private final ConflictMemory memory;
+
+	PeerReports(NodeSetGuardSettings settings, ListedNodes listed) {
+		this.elsewhere = settings.elsewhere();
+		this.memory = new ConflictMemory(settings, listed);
 	}
 
 	void record(String node, RegisteredPeers peers, long now) {
-		this.reports.put(node, new Report(peers.others(), now));
+		NodeReport before = this.reports.get(node);
+		this.reports.put(node,
+				new NodeReport(new LinkedHashSet<>(peers.others()), now, completeFrom(before, now), false));
+		this.memory.record(node, peers, (before != null) ? before.others() : Set.of());
+		this.memory.review(this.reports);
+	}
+
+	private static long completeFrom(@Nullable NodeReport before, long now) {
+		if (before == null) {
+			return (now > 0) ? now + RETURN_TICKS : 0;
+		}
+		return before.isLost() ? now + RETURN_TICKS : before.completeFrom();
+	}
+
+	void lost(String node) {
+		this.reports.computeIfPresent(node, (name, report) -> report.lost());
+		this.memory.review(this.reports);
 	}
 
 	void remove(String node) {
@@ -35,7 +58,8 @@ final class PeerReports {
 	}
 
 	void expireBefore(long tick) {
-		this.reports.values().removeIf((each) -> each.since() < tick);
+		this.reports.values().removeIf((each) -> each.at() < tick);
+		this.memory.review(this.reports);
 	}
 
 	boolean isEmpty() {
@@ -49,13 +73,14 @@ final class PeerReports {
 			.filter((each) -> !each.elsewhere())
 			.map(PeerNodeSet::instance)
 			.collect(Collectors.toSet());
-		return Stream.concat(reported.stream(), this.elsewhere.get().stream())
+		return Stream.of(reported, this.elsewhere.get(), this.memory.conflicts())
+			.flatMap(Collection::stream)
 			.filter((other) -> !(other.elsewhere() && here.contains(other.instance())) && !self.excludes(other));
 	}
 
-	/** The sets that one node has reported, and the tick at which it did so. */
-	private record Report(List<PeerNodeSet> others, long since) {
-
+	/** Returns the unreadable nodes because of which an unseen instance still counts. */
+	List<String> keptBy(PeerNodeSet other) {
+		return this.memory.keptBy(other);
 	}
 
 }

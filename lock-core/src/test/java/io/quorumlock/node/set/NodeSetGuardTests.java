@@ -286,21 +286,6 @@ class NodeSetGuardTests {
 		assertThat(this.c.entries).isEmpty();
 	}
 
-	@Test
-	void whatWasHeardOfANodeThatIsGoneIsForgotten() {
-		oldIsThere();
-		NodeSetGuard other = member("new", 2);
-		FakeNodeSetRegistry.Connection call = this.c.connect(other);
-		this.c.join("c", other, call);
-		assertThat(this.d.join("d", other)).contains("instance old");
-		other.lost("c", call);
-		oldLeaves();
-		assertThat(this.d.join("d", other)).contains("instance old");
-		lifetimePasses();
-		assertThat(this.d.join("d", other)).isEmpty();
-		assertThat(this.e.join("e", other)).isEmpty();
-	}
-
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			1 1 db@datasource         | true
