@@ -15,6 +15,8 @@ import io.quorumlock.LossCause;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.HeldLockQuery;
+import io.quorumlock.quorum.acquire.OwnerQuery;
+import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.command.CommandRouter;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.LeaseGroups;
@@ -105,6 +107,22 @@ public final class LockMonitor {
 			.run(() -> ReadWriteLockView.queryOwner(lock, this.nodes, this.engine.settings(), result::complete),
 					() -> result.cancel(false));
 		return result;
+	}
+
+	/**
+	 * Asks whether a quorum of the nodes names this instance as the holder of a lock,
+	 * under the grant to which a token belongs.
+	 * @return a stage that completes on the engine thread
+	 */
+	public CompletionStage<Boolean> isHeldInStore(LockName lock, long token) {
+		String name = this.engine.settings().fullNames(lock).get(0);
+		String self = this.engine.settings().instanceId();
+		CompletableFuture<OwnerReport> report = new CompletableFuture<>();
+		this.engine.thread()
+			.run(() -> new OwnerQuery(this.nodes).start(name, report::complete), () -> report.cancel(false));
+		// After a hand-off, the caller has a higher token than the store reports
+		return report.thenApply((found) -> found.holder() != null && found.holder().instanceId().equals(self)
+				&& found.holder().token() <= token);
 	}
 
 	/**

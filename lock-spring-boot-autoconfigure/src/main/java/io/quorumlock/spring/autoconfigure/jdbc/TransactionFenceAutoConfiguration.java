@@ -17,6 +17,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.datasource.UnsupportedDataSourceDetector;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.spring.transaction.RefusedHolderWarning;
 import io.quorumlock.spring.transaction.TransactionFence;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,13 +68,15 @@ public final class TransactionFenceAutoConfiguration {
 		DataSource only = (properties.fenceTransactions() != null) ? null
 				: ofTransactions(new DataSourceBeans(beans).ofLocks());
 		Fence fence = new Fence(jdbc.tablePrefix(), FenceWaitMode.valueOf(jdbc.fenceWaitMode().name()));
-		return new TransactionFence(fence, only, new ApplicationLockTableLocator(store),
+		TransactionFence transactions = new TransactionFence(fence, only, new ApplicationLockTableLocator(store),
 				(lock) -> manager.getObject().engine().settings().fullNames(lock), SystemTimeSource.unlessDefined(time),
 				(task) -> manager.getObject()
 					.engine()
 					.timers()
 					.schedule(TIMEOUT.toNanos(), () -> threads.execute(task))::cancel,
 				properties.fenceWaitTime());
+		transactions.onRefusal(new RefusedHolderWarning(() -> manager.getObject().engine().monitor()));
+		return transactions;
 	}
 
 	@Bean

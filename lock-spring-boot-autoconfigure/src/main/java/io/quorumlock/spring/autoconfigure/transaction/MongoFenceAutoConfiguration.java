@@ -11,6 +11,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.spring.transaction.MongoTransactionFence;
+import io.quorumlock.spring.transaction.RefusedHolderWarning;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,10 +60,12 @@ public final class MongoFenceAutoConfiguration {
 		// An application that also has a DataSource may have set the property only for
 		// that, in a version that did not fence MongoDB
 		boolean isRequired = !beans.containsBean("lockTransactionFence");
-		return new MongoTransactionFence(SystemTimeSource.unlessDefined(time),
+		MongoTransactionFence transactions = new MongoTransactionFence(SystemTimeSource.unlessDefined(time),
 				(lock) -> manager.getObject().engine().settings().fullNames(lock),
 				(task) -> manager.getObject().engine().timers().schedule(TIMEOUT.toNanos(), task)::cancel, isRequired,
 				properties.fenceWaitTime());
+		transactions.onRefusal(new RefusedHolderWarning(() -> manager.getObject().engine().monitor()));
+		return transactions;
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 
@@ -76,6 +77,9 @@ public final class MongoTransactionFence implements NonJdbcFence {
 
 	private final @Nullable Duration waitTime;
 
+	private volatile Consumer<Lease> onRefusal = (lease) -> {
+	};
+
 	/**
 	 * Creates a fence for transactions.
 	 * @param names returns the stored names of a lock
@@ -93,6 +97,11 @@ public final class MongoTransactionFence implements NonJdbcFence {
 		this.names = names;
 		this.later = later;
 		this.isRequired = isRequired;
+	}
+
+	/** Sets the listener for refused leases. It runs before the caller learns of it. */
+	public void onRefusal(Consumer<Lease> listener) {
+		this.onRefusal = listener;
 	}
 
 	/**
@@ -242,7 +251,7 @@ public final class MongoTransactionFence implements NonJdbcFence {
 					+ "freeze, and for transactions that outlast their lock", entry.lease().lock()));
 		try {
 			if (!isLatest.test(wait.secondsLeft())) {
-				throw lost(entry.lease());
+				throw refuse(entry.lease());
 			}
 		}
 		catch (MongoException ex) {
@@ -305,13 +314,14 @@ public final class MongoTransactionFence implements NonJdbcFence {
 				entry.slots().locate(transaction.factory.getMongoDatabase());
 			}
 			if (!entry.slots().join(inside)) {
-				throw lost(lease);
+				throw refuse(lease);
 			}
 			transaction.joined.add(entry.token());
 		}
 	}
 
-	private static LeaseLostException lost(Lease lease) {
+	private LeaseLostException refuse(Lease lease) {
+		this.onRefusal.accept(lease);
 		return new LeaseLostException(lease.lock(), Duration.ZERO, lease.fencingToken(),
 				"has ended, as a later holder has begun a transaction");
 	}

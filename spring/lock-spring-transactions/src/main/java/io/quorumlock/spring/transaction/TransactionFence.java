@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -84,6 +85,9 @@ public final class TransactionFence {
 
 	private final @Nullable Duration waitTime;
 
+	private volatile Consumer<Lease> onRefusal = (lease) -> {
+	};
+
 	private final FencedTransactions fenced = new FencedTransactions();
 
 	private final UnfencedTransactionWarnings unfenced = new UnfencedTransactionWarnings();
@@ -115,6 +119,11 @@ public final class TransactionFence {
 		this.names = names;
 		this.later = later;
 		this.ticker = ticker;
+	}
+
+	/** Sets the listener for refused leases. It runs before the caller learns of it. */
+	public void onRefusal(Consumer<Lease> listener) {
+		this.onRefusal = listener;
 	}
 
 	/**
@@ -329,6 +338,7 @@ public final class TransactionFence {
 				wait.enters(tokens.keySet().iterator().next());
 				Fence.Outcome outcome = enter(lease, tokens, state, check, passed);
 				if (outcome == Fence.Outcome.REFUSED) {
+					this.onRefusal.accept(lease);
 					throw new LeaseLostException(lease.lock(), Duration.ZERO, lease.fencingToken(),
 							"has ended, as a later holder has begun a transaction");
 				}
