@@ -93,6 +93,12 @@ public final class QuorumUnavailableException extends LockException {
 					+ (only.detail().isEmpty() ? "" : ": " + only.detail()) + ". "
 					+ remedy(isRefusal ? NodeVote.Vote.UNABLE : only.vote());
 		}
+		if (votes.stream().filter((each) -> each.vote() == NodeVote.Vote.GRANTED).count() >= quorum) {
+			return "the votes came too late to be used: it needs " + quorum + " of " + votes.size()
+					+ " votes in time, and got " + votes
+					+ ". Check that the servers and the network are not slow, and that this instance was neither "
+					+ "overloaded nor paused";
+		}
 		boolean quarantined = votes.stream().anyMatch((each) -> each.vote() == NodeVote.Vote.QUARANTINED);
 		return "too few servers of the store are available: it needs " + quorum + " of " + votes.size()
 				+ " votes, but got " + votes + ". Check the servers that did not vote"

@@ -32,6 +32,15 @@ class QuorumUnavailableExceptionTests {
 		}
 	}
 
+	@Test
+	void enoughVotesAreCalledLate() {
+		NodeVote pending = new NodeVote("a", Vote.PENDING, "");
+		assertThat(message(pending, new NodeVote("b", Vote.GRANTED, "")))
+			.contains("the votes came too late", "[a=PENDING, b=GRANTED]")
+			.doesNotContain("too few", "did not vote");
+		assertThat(message(pending, pending)).contains("too few servers").doesNotContain("too late");
+	}
+
 	private static String message(NodeVote... votes) {
 		return new QuorumUnavailableException(LockName.of("orders"), Duration.ZERO, 1, List.of(votes)).getMessage();
 	}
