@@ -105,8 +105,8 @@ final class RedisStoreType implements StoreType {
 	@Override
 	public @Nullable String remedy(NodeProblem problem) {
 		return switch (problem.kind()) {
-			case SILENT -> "Check that the server is running, and check its host, its port and the firewalls. In the "
-					+ "URI, write 'redis://' for a server without TLS, and 'rediss://' for a server with TLS";
+			case SILENT -> "Check that the server is running, and check its host, its port and the firewalls. If it "
+					+ "never answers, also check that either both sides use TLS or neither does";
 			case CREDENTIALS -> "Correct the user name and the password under 'spring.data.redis'. For a server in "
 					+ "'lock.nodes', correct them in its URI, in 'lock.username' and 'lock.password', or in your "
 					+ "LockCredentialsProvider";

@@ -232,7 +232,7 @@ class StartupCheckTests {
 	@RealTime
 	void serverWithoutTls() {
 		// It waits for the end of what it takes for a command
-		refuses("the server may not support TLS on this port", "write 'redis://' for a server without TLS",
+		refuses("check that the server supports TLS on this port", "either both sides use TLS or neither does",
 				"rediss://127.0.0.1:" + server.port());
 	}
 

@@ -54,8 +54,8 @@ final class ConnectionFailure {
 		NodeProblem problem = (failure != null) ? problem(failure) : NodeProblem.unreachable(LOST);
 		if (encrypted && problem.reason().equals(SILENT)) {
 			return NodeProblem
-				.silent("no answer in time to a TLS handshake: the server may not support TLS on this port; write "
-						+ "redis:// for a server without TLS");
+				.silent("no answer in time to a TLS handshake: the server, the network or this machine may be "
+						+ "slow; if it never answers, check that the server supports TLS on this port");
 		}
 		if (!encrypted && Set.of(LOST, "connection broken").contains(problem.reason())) {
 			return new NodeProblem(Kind.TLS,

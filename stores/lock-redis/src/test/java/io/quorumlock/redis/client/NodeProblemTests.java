@@ -142,8 +142,8 @@ class NodeProblemTests {
 	void serverWithoutTls() {
 		try (RedisServer server = RedisServer.shared()) {
 			assertThat(problemWithoutAnAnswer("rediss://127.0.0.1:" + server.port())).isEqualTo(new NodeProblem(
-					Kind.SILENT, "no answer in time to a TLS handshake: the server may not support TLS on this port; "
-							+ "write redis:// for a server without TLS"));
+					Kind.SILENT, "no answer in time to a TLS handshake: the server, the network or this machine "
+							+ "may be slow; if it never answers, check that the server supports TLS on this port"));
 		}
 	}
 
