@@ -19,6 +19,7 @@ import io.quorumlock.simulation.World;
 import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -191,6 +192,28 @@ class RollCallTests {
 			.withMessageContaining(isPaused ? "this process was paused" : "could not be renewed")
 			.withMessageContaining("lasted only 2 s, because this instance was new")
 			.withMessageNotContaining("did not confirm");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "cut, 2", "cut, 3", "crash, 2", "crash, 3", "paused, 3" })
+	void newcomerOnThreeNodesIsToldWhyItsLeaseWasShort(String fault, int nodes) {
+		this.cluster = cluster(3);
+		List.of(start(), start()).forEach((client) -> client.process().kill());
+		Client ann = this.cluster.client();
+		pass(100);
+		Lease held = acquire(ann, "held");
+		for (int node = 0; node < nodes; node++) {
+			switch (fault) {
+				case "cut" -> ann.connections().get(node).cut(true);
+				case "crash" -> this.cluster.host(node).crash();
+				default -> ann.process().pause();
+			}
+		}
+		pass(2500);
+		ann.process().resume();
+		pass(100);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(held::ensureHeld)
+			.withMessageContaining("lasted only 2 s, because this instance was new");
 	}
 
 	@Test

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.util.concurrent.CompletionStage;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
@@ -13,6 +14,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Requests;
 import io.quorumlock.spring.autoconfigure.Unhurried;
@@ -21,6 +23,7 @@ import io.quorumlock.spring.autoconfigure.actuate.LeadershipEndpointAutoConfigur
 import io.quorumlock.spring.autoconfigure.actuate.LockConsoleEndpointAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LocksEndpointAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.spring.method.call.ForwardingLease;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisQuorum;
@@ -146,6 +149,26 @@ class LockConsoleEndpointTests {
 					(seen) -> seen
 						.contains("\"instancesAgree\":true,\"instances\":[{\"instanceId\":\"asked\",\"nodes\":["));
 			assertThat(page(asked)).contains("Redis <small>", "a lock needs 2 votes");
+		});
+	}
+
+	@Test
+	void isolatedInstanceShowsItsLeadersAsUnknown() {
+		run("asked", (asked) -> {
+			asked.getBean(LeaderElection.class).leadership("reports");
+			Await.until("the unused role is hidden", () -> page(asked), (seen) -> !seen.contains("data-role"));
+			IntStream.range(0, 3).forEach((server) -> this.quorum.server(server).kill());
+			Await.until("its leader is unknown",
+					() -> find("<tr data-role=\"reports\">.*?</tr>", page(asked), ">unknown<") != null);
+		});
+	}
+
+	@Test
+	void lossIsShownWithItsDetail() {
+		run("asked", (asked) -> {
+			((CallerLease) ForwardingLease.unwrap(acquire(asked, LeaseRequest.of("orders")))).simulateLoss();
+			Await.until("the loss", () -> page(asked), (seen) -> seen.contains("could not be renewed"));
+			assertThat(page(asked)).contains("in time (simulated by a test)");
 		});
 	}
 

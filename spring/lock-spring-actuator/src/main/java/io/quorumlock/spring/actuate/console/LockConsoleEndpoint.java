@@ -191,7 +191,8 @@ public class LockConsoleEndpoint {
 			.map((status) -> new ConsoleOverview.Role(status.role(),
 					leaders.getOrDefault(status.role(), held.complete() ? null : known(status.leader())),
 					candidates(status)))
-			.filter((role) -> role.leader() != null || !role.candidates().isEmpty())
+			// Without the store, a role that seems unused may well have a leader
+			.filter((role) -> !held.complete() || role.leader() != null || !role.candidates().isEmpty())
 			.toList();
 	}
 

@@ -79,7 +79,7 @@ public final class LockHistory {
 		else if (event instanceof LeaseEvent.Lost lost) {
 			record(HistoryEvent.Kind.HELD, lost.lock(), lost.held(), HistoryEvent.UNTIL_THE_NEXT);
 			add(new HistoryEvent(HistoryEvent.Kind.LOST, self(), now(), Duration.ZERO, lost.lock().toString(),
-					lost.cause().phrase()));
+					lost.cause().phrase(lost.detail())));
 		}
 	}
 
