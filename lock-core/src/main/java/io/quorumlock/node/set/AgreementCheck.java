@@ -62,7 +62,7 @@ final class AgreementCheck {
 	}
 
 	/** Asks the nodes in use that are up, so that a node that hangs delays nothing. */
-	CompletionStage<NodeSetAgreement> run(PeerNodeSet self, Map<String, UsedNode> nodes, QuorumHealth health) {
+	CompletionStage<NodeSetAgreement> run(OwnNodeSet nodes, QuorumHealth health) {
 		List<NodeSetRegistry> registries = new ArrayList<>();
 		List<String> unread = new ArrayList<>();
 		for (String node : this.listed.names()) {
@@ -76,7 +76,7 @@ final class AgreementCheck {
 		}
 		InstanceQuery query = query(registries);
 		return query.end().thenApply((ended) -> {
-			String difference = difference(self, query);
+			String difference = difference(nodes.entry(), query);
 			return new NodeSetAgreement(query.instances(), (difference != null) ? difference : doubt(query, unread));
 		});
 	}

@@ -1,13 +1,7 @@
 package io.quorumlock.node.set;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -66,11 +60,7 @@ public final class NodeSetGuard {
 	 */
 	private final long ticksPerLifetime;
 
-	/**
-	 * The nodes that are in use or recently lost, by name, in the order in which they
-	 * were added.
-	 */
-	private final Map<String, UsedNode> nodes = new LinkedHashMap<>();
+	private final OwnNodeSet nodes;
 
 	private final ListedNodes listed = new ListedNodes();
 
@@ -100,11 +90,12 @@ public final class NodeSetGuard {
 	public NodeSetGuard(NodeSetGuardSettings settings, Timers timers) {
 		this.settings = settings;
 		this.timers = timers;
+		this.nodes = new OwnNodeSet(settings);
 		this.reports = new PeerReports(settings, this.listed);
 		this.reporter = new ConflictReporter(this.reports, this.listed, timers);
 		this.agreement = new AgreementCheck(member().id(), this.listed, this.reports, timers, this::newQuery);
 		this.ticksPerLifetime = Math.max(MIN_TICKS, settings.member().lifetime().dividedBy(settings.pause()));
-		this.registered = self();
+		this.registered = this.nodes.entry();
 	}
 
 	/**
@@ -166,7 +157,7 @@ public final class NodeSetGuard {
 	 */
 	public CompletableFuture<List<RegisteredInstance>> readInstances() {
 		InstanceQuery query = newQuery();
-		if (!this.timers.runOrQueue(() -> query.start(registries(), this.settings.quorum()))) {
+		if (!this.timers.runOrQueue(() -> query.start(this.nodes.registries(), this.settings.quorum()))) {
 			query.result().completeExceptionally(new IllegalStateException("The engine has stopped"));
 		}
 		return query.result();
@@ -180,8 +171,7 @@ public final class NodeSetGuard {
 	@SuppressWarnings("FutureReturnValueIgnored")
 	public CompletableFuture<NodeSetAgreement> readAgreement(QuorumHealth health) {
 		CompletableFuture<NodeSetAgreement> result = new CompletableFuture<>();
-		if (!this.timers
-			.runOrQueue(() -> this.agreement.run(self(), this.nodes, health).thenAccept(result::complete))) {
+		if (!this.timers.runOrQueue(() -> this.agreement.run(this.nodes, health).thenAccept(result::complete))) {
 			result.complete(NodeSetAgreement.UNKNOWN);
 		}
 		return result;
@@ -190,10 +180,6 @@ public final class NodeSetGuard {
 	private InstanceQuery newQuery() {
 		Duration lifetime = member().lifetime();
 		return new InstanceQuery(lifetime, lifetime.dividedBy(this.ticksPerLifetime));
-	}
-
-	private List<NodeSetRegistry> registries() {
-		return this.nodes.values().stream().map((used) -> used.registry).filter(Objects::nonNull).toList();
 	}
 
 	/**
@@ -206,7 +192,7 @@ public final class NodeSetGuard {
 		UsedNode former = this.nodes.get(node);
 		return registry.peers((former != null) ? former.identity : "").thenCompose((peers) -> {
 			check(node, registry, peers);
-			return registry.register(peers.identity(), with(node, peers.identity()));
+			return registry.register(peers.identity(), this.nodes.with(node, peers.identity()));
 		}).thenAccept((peers) -> {
 			boolean added;
 			try {
@@ -255,7 +241,7 @@ public final class NodeSetGuard {
 			used.isRetrying = true;
 			this.timers.schedule(RETRY_PAUSE.toNanos(), () -> {
 				used.isRetrying = false;
-				register(node, used, self(), null);
+				register(node, used, this.nodes.entry(), null);
 			});
 		}
 	}
@@ -277,15 +263,8 @@ public final class NodeSetGuard {
 		// The identity has changed, so this is another server, or the server has lost its
 		// data and with it all grants
 		this.nodes.remove(node);
-		this.nodes.forEach((name, used) -> {
-			if (used.identity.equals(peers.identity())) {
-				throw new UnfitServerException(Kind.NODE_SET,
-						"it has the identity of " + name
-								+ ", so it is listed twice or its data is a copy; remove one of the two from lock.nodes"
-								+ registry.remedyForCopy().map((remedy) -> ", or, " + remedy).orElse(""));
-			}
-		});
-		PeerNodeSet other = conflictOf(with(node, peers.identity()));
+		this.nodes.requireUnique(peers.identity(), registry);
+		PeerNodeSet other = conflictOf(this.nodes.with(node, peers.identity()));
 
 		if (other != null) {
 			other = giveWay(node, peers.identity(), other);
@@ -297,7 +276,8 @@ public final class NodeSetGuard {
 		this.waitedFor = other.instance();
 		// Refreshes the reports of the other nodes, which may be out of date
 		register(null);
-		throw new UnfitServerException(Kind.NODE_SET, this.reporter.refusal(with(node, peers.identity()), other));
+		throw new UnfitServerException(Kind.NODE_SET,
+				this.reporter.refusal(this.nodes.with(node, peers.identity()), other));
 	}
 
 	/**
@@ -308,29 +288,22 @@ public final class NodeSetGuard {
 	 */
 	private @Nullable PeerNodeSet giveWay(String node, String identity, PeerNodeSet other) {
 
-		if (this.ticks > this.ticksPerLifetime && this.nodes.size() >= this.settings.quorum()) {
-			this.reporter.review(self());
+		if (this.ticks > this.ticksPerLifetime && this.nodes.reachesQuorum()) {
+			this.reporter.review(this.nodes.entry());
 			return other;
 		}
 		if (this.hasStarted) {
-			this.reporter.givesWay(self(), member().lifetime());
+			this.reporter.givesWay(this.nodes.entry(), member().lifetime());
 		}
-		String reason = this.reporter.refusal(with(node, identity), other);
-		List<String> names = new ArrayList<>(this.nodes.keySet());
-		Collections.reverse(names);
-		for (String each : names) {
-			boolean shared = other.nodes().containsKey(identity) && conflictOf(with(node, identity)) != null
-					&& !other.nodes().containsKey(identityOf(each));
-			if (shared || conflictOf(self()) != null) {
+		String reason = this.reporter.refusal(this.nodes.with(node, identity), other);
+		for (String each : this.nodes.latestFirst()) {
+			boolean shared = other.nodes().containsKey(identity) && conflictOf(this.nodes.with(node, identity)) != null
+					&& !other.nodes().containsKey(this.nodes.identityOf(each));
+			if (shared || conflictOf(this.nodes.entry()) != null) {
 				drop(each, reason);
 			}
 		}
-		return conflictOf(with(node, identity));
-	}
-
-	private String identityOf(String node) {
-		UsedNode used = this.nodes.get(node);
-		return (used != null) ? used.identity : "";
+		return conflictOf(this.nodes.with(node, identity));
 	}
 
 	private void drop(String node, String reason) {
@@ -339,7 +312,7 @@ public final class NodeSetGuard {
 			used.registry.withdraw();
 			used.registry.end(reason);
 		}
-		this.registered = self();
+		this.registered = this.nodes.entry();
 	}
 
 	/**
@@ -350,19 +323,6 @@ public final class NodeSetGuard {
 		return this.reports.conflicts(self).filter(this.settings.refusesFor()).findFirst().orElse(null);
 	}
 
-	private PeerNodeSet self() {
-		Map<String, String> nodes = new HashMap<>();
-		this.nodes.forEach((name, used) -> nodes.put(used.identity, name));
-		return PeerNodeSet.of(member().instance(), this.settings.format(), this.settings.quorum(), nodes);
-	}
-
-	private PeerNodeSet with(String node, String identity) {
-		PeerNodeSet self = self();
-		Map<String, String> nodes = new HashMap<>(self.nodes());
-		nodes.put(identity, node);
-		return PeerNodeSet.of(self.instance(), self.format(), self.quorum(), nodes);
-	}
-
 	/**
 	 * Registers this instance's set on all nodes, and reads the sets of the other
 	 * instances again.
@@ -370,9 +330,9 @@ public final class NodeSetGuard {
 	 * dropped again if another instance has added a conflicting node at the same moment
 	 */
 	private void register(@Nullable String newest) {
-		PeerNodeSet self = self();
+		PeerNodeSet self = this.nodes.entry();
 		this.registered = self;
-		Map.copyOf(this.nodes).forEach((node, used) -> register(node, used, self, newest));
+		this.nodes.forEach((node, used) -> register(node, used, self, newest));
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
@@ -401,14 +361,14 @@ public final class NodeSetGuard {
 		if (!used.identity.equals(peers.identity())) {
 			this.nodes.put(node, new UsedNode(peers.identity(), used.registry, this.ticks));
 		}
-		PeerNodeSet self = self();
+		PeerNodeSet self = this.nodes.entry();
 		PeerNodeSet other = conflictOf(self);
 		if (other != null && newest != null) {
 			this.obstacle = other;
 			drop(newest, this.reporter.refusal(self, other));
 		}
 		else {
-			this.reporter.review(self());
+			this.reporter.review(this.nodes.entry());
 		}
 	}
 
@@ -418,13 +378,12 @@ public final class NodeSetGuard {
 	 * that instance was there first.
 	 */
 	public void compare() {
-		PeerNodeSet self = self();
+		PeerNodeSet self = this.nodes.entry();
 		this.reports.conflicts(self)
 			.filter((other) -> other.elsewhere() && other.instance().equals(this.waitedFor))
 			.findFirst()
-			.ifPresent((other) -> List.copyOf(this.nodes.keySet())
-				.forEach((node) -> drop(node, this.reporter.refusal(self, other))));
-		this.reporter.review(self());
+			.ifPresent((other) -> this.nodes.forEach((node, used) -> drop(node, this.reporter.refusal(self, other))));
+		this.reporter.review(this.nodes.entry());
 	}
 
 	private void record(String node, RegisteredPeers peers) {
@@ -445,7 +404,7 @@ public final class NodeSetGuard {
 		// Waits one extra tick, because the first tick may follow immediately
 		long oldest = this.ticks - this.ticksPerLifetime;
 		this.reports.expireBefore(oldest);
-		this.nodes.values().removeIf((used) -> used.registry == null && used.lostAt < oldest);
+		this.nodes.removeLostBefore(oldest);
 		if (!this.reports.isEmpty() || !this.nodes.isEmpty()) {
 			schedule();
 			register(null);
