@@ -21,7 +21,7 @@ record LeaseLoss(LossCause cause, String detail) {
 	static final LeaseLoss SIMULATED = new LeaseLoss(LossCause.NOT_RENEWED, "simulated by a test");
 
 	private static final String NEWCOMER = "the lease lasted only " + MembershipRules.SHORT_TIME.toSeconds()
-			+ " s, because this instance was new and no running instance had admitted it in the roll call";
+			+ " s, because this instance was new and had not yet been admitted in the roll call";
 
 	static LeaseLoss of(LossCause cause) {
 		return new LeaseLoss(cause, "");

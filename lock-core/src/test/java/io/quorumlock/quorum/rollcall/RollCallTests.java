@@ -1,6 +1,7 @@
 package io.quorumlock.quorum.rollcall;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -216,6 +217,25 @@ class RollCallTests {
 			.withMessageContaining("lasted only 2 s, because this instance was new");
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 3 })
+	void leaseThatWasRequestedBeforeTheAdmissionSaysWhyItWasShort(int nodes) {
+		List<Lease> leases = new ArrayList<>();
+		for (int millisEachWay = 100; millisEachWay < 1000; millisEachWay += 50) {
+			this.cluster = cluster(nodes);
+			Client ann = this.cluster.client(slow(millisEachWay));
+			CompletableFuture<AcquireResult> first = ask(ann, "first", 9000);
+			passUntil(first);
+			ann.connections().forEach((connection) -> connection.cut(true));
+			pass(2500);
+			leases.add(((AcquireResult.Acquired) first.join()).lease());
+		}
+		assertThat(leases).filteredOn((lease) -> !lease.isHeld())
+			.isNotEmpty()
+			.allSatisfy((lease) -> assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld)
+				.withMessageContaining("lasted only 2 s, because this instance was new"));
+	}
+
 	@Test
 	void roleThatIsAskedForAtOnceComesWithItsFullLease() {
 		start();
@@ -226,19 +246,7 @@ class RollCallTests {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 100, 750, 1500 })
 	void firstCallAfterTheIntroductionHasItsFullLeaseOnASlowStore(int millisEachWay) {
-		Weather slow = new Weather() {
-
-			@Override
-			public long delayNanos() {
-				return millisEachWay * 1_000_000L;
-			}
-
-			@Override
-			public boolean loses(boolean request) {
-				return false;
-			}
-
-		};
+		Weather slow = slow(millisEachWay);
 		this.cluster.client(slow);
 		pass(20_000);
 		Client ann = this.cluster.client(slow);
@@ -383,6 +391,22 @@ class RollCallTests {
 		older.process().kill();
 		this.cluster.pass(Duration.ofHours(23));
 		assertThat(millisUntilGrant(this.cluster.with(Participation.OLDER_VERSION).client())).isLessThan(100L);
+	}
+
+	private static Weather slow(int millisEachWay) {
+		return new Weather() {
+
+			@Override
+			public long delayNanos() {
+				return millisEachWay * 1_000_000L;
+			}
+
+			@Override
+			public boolean loses(boolean request) {
+				return false;
+			}
+
+		};
 	}
 
 	private static Cluster cluster(int nodes) {
