@@ -247,12 +247,12 @@ public class LockEngine {
 	public Runnable acquire(LeaseRequest request, List<String> oneOf, Duration wait, Consumer<AcquireResult> result) {
 		this.store.require();
 		if (!oneOf.isEmpty()) {
-			requireChoice(request, oneOf);
+			RequestValidator.requireChoice(request, oneOf);
 		}
 		Duration leaseTime = settings().leaseTime(request);
 		this.readWrite.kinds().require(request);
-		QueuedCaller caller = new QueuedCaller(request, List.copyOf(oneOf), leaseTime, requireWait(wait), result,
-				ticker(), this.events);
+		QueuedCaller caller = new QueuedCaller(request, List.copyOf(oneOf), leaseTime,
+				RequestValidator.requireWait(wait), result, ticker(), this.events);
 		return (request.access() == LockAccess.PLAIN) ? this.queues.enter(caller) : this.readWrite.enter(caller);
 	}
 
@@ -281,7 +281,8 @@ public class LockEngine {
 	}
 
 	private QuorumRequest question(LeaseRequest request, Duration wait, long above) {
-		return new QuorumRequest(request.lock(), this.settings.leaseTime(request), requireWait(wait), above, 1, false);
+		return new QuorumRequest(request.lock(), this.settings.leaseTime(request), RequestValidator.requireWait(wait),
+				above, 1, false);
 	}
 
 	private static Consumer<QuorumLease> handOut(LeaseRequest request, Consumer<AcquireResult> result) {
@@ -345,10 +346,7 @@ public class LockEngine {
 	 * @return {@code false} if the lease has already ended
 	 */
 	public boolean handOver(Lease lease, String to, Duration timeout, Runnable sent) {
-		if (timeout.isNegative() || timeout.compareTo(LeaseRequest.MAX_DURATION) > 0) {
-			throw new IllegalArgumentException(
-					"The timeout of a hand-over must be from zero to 365 days, but was " + timeout);
-		}
+		RequestValidator.requireHandOverTimeout(timeout);
 		return ((CallerLease) lease).handOver(LockName.requireLegal("instance id", to), timeout, sent);
 	}
 
@@ -475,23 +473,6 @@ public class LockEngine {
 
 	private static void refuse() {
 		throw ClosedManagerFailure.failure();
-	}
-
-	/** Checks the keys on the caller's thread, so that the caller gets the exception. */
-	private static void requireChoice(LeaseRequest request, List<String> oneOf) {
-		LockName lock = request.lock();
-		LockName unused = LockName.of(lock.name(), oneOf);
-		if (lock.keys().size() != 1 || request.access() != LockAccess.PLAIN) {
-			throw new IllegalArgumentException("Lock '" + lock
-					+ "' must have exactly one key and the access PLAIN to be acquired with an additional key");
-		}
-	}
-
-	private static Duration requireWait(Duration wait) {
-		if (wait.isNegative() || wait.compareTo(LeaseRequest.MAX_DURATION) > 0) {
-			throw new IllegalArgumentException("The wait time must be from zero to 365 days, but was " + wait);
-		}
-		return wait;
 	}
 
 }
