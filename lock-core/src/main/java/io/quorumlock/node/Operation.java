@@ -8,7 +8,10 @@ import org.jspecify.annotations.Nullable;
  * {@code session} is the session to which a grant belongs, and {@code lease} is the
  * number of the lease, which is unique within that session.
  */
-public sealed interface Operation {
+public sealed interface Operation permits Operation.QueryStatus, Operation.Heartbeat, Operation.Open, Operation.Renew,
+		Operation.Close, Operation.Acquire, Operation.Regrant, Operation.Release, Operation.QueryOwner,
+		Operation.ListHeld, Operation.Yield, Operation.SaveValue, Operation.ReadValue, Operation.QueryValue,
+		Operation.Announce, SyncOperation {
 
 	default @Nullable SessionId session() {
 		return null;

@@ -2,6 +2,7 @@ package io.quorumlock.quorum;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -13,6 +14,7 @@ import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.quorum.engine.LockManagerInternals;
+import io.quorumlock.status.NodeSyncStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +61,11 @@ record ApplicationManagerAdapter(LockManager locks) implements LockManagerIntern
 	@Override
 	public boolean hasNoStore() {
 		return false;
+	}
+
+	@Override
+	public Map<String, NodeSyncStatus> syncStatus() {
+		return Map.of();
 	}
 
 	@Override

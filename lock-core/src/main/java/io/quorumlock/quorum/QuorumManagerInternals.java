@@ -2,6 +2,7 @@ package io.quorumlock.quorum;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -12,6 +13,7 @@ import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.quorum.engine.LockManagerInternals;
+import io.quorumlock.status.NodeSyncStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +54,11 @@ record QuorumManagerInternals(QuorumLockManager locks) implements LockManagerInt
 	public boolean hasNoStore() {
 		// A mock has no engine
 		return Optional.ofNullable(this.locks.engine()).filter((engine) -> engine.store().isMissing()).isPresent();
+	}
+
+	@Override
+	public Map<String, NodeSyncStatus> syncStatus() {
+		return Optional.ofNullable(this.locks.engine()).map((engine) -> engine.monitor().syncStatus()).orElse(Map.of());
 	}
 
 	@Override

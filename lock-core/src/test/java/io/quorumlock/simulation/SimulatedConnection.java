@@ -18,7 +18,7 @@ import io.quorumlock.node.Operation;
  * The connection of one client to one node. Messages are delayed in both directions, and
  * may be lost, but keep their order.
  */
-public final class SimulatedConnection implements LeaseNode {
+public class SimulatedConnection implements LeaseNode {
 
 	private static final long RESUBSCRIBE_NANOS = 100_000_000;
 
@@ -83,6 +83,14 @@ public final class SimulatedConnection implements LeaseNode {
 		this.client = client;
 		this.host = host;
 		this.weather = weather;
+	}
+
+	/** Returns the kind of connection that suits the host's node. */
+	static SimulatedConnection of(String name, World world, SimulatedProcess client, SimulatedHost host,
+			Weather weather) {
+		return (host.node() instanceof SimulatedRedisNode)
+				? new SimulatedRedisConnection(name, world, client, host, weather)
+				: new SimulatedConnection(name, world, client, host, weather);
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.NodeProblem.Kind;
@@ -69,6 +70,9 @@ public final class NodeSetGuard {
 	private final PeerReports reports;
 
 	private final ConflictReporter reporter;
+
+	private Runnable onRegistered = () -> {
+	};
 
 	private Timers.@Nullable Timer timer;
 
@@ -370,6 +374,13 @@ public final class NodeSetGuard {
 		else {
 			this.reporter.review(this.nodes.entry());
 		}
+		this.onRegistered.run();
+	}
+
+	/** See {@link SyncableNode#watchNodeSets}. */
+	public void watch(BiConsumer<PeerNodeSet, List<PeerNodeSet>> listener) {
+		this.onRegistered = () -> listener.accept(this.nodes.entry(), this.reports.reported());
+		this.onRegistered.run();
 	}
 
 	/**

@@ -66,9 +66,14 @@ final class PeerReports {
 		return this.reports.isEmpty();
 	}
 
+	/** Returns the sets in the latest report of each node. */
+	List<PeerNodeSet> reported() {
+		return this.reports.values().stream().flatMap((each) -> each.others().stream()).toList();
+	}
+
 	/** Returns the instances that could win the same lock as one with the given set. */
 	Stream<PeerNodeSet> conflicts(PeerNodeSet self) {
-		List<PeerNodeSet> reported = this.reports.values().stream().flatMap((each) -> each.others().stream()).toList();
+		List<PeerNodeSet> reported = reported();
 		Set<String> here = reported.stream()
 			.filter((each) -> !each.elsewhere())
 			.map(PeerNodeSet::instance)

@@ -47,6 +47,8 @@ import io.quorumlock.quorum.session.SessionTimes;
 import io.quorumlock.quorum.session.Sessions;
 import io.quorumlock.quorum.session.Watchdog;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.quorum.sync.StateSync;
+import io.quorumlock.quorum.sync.SyncRules;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
@@ -77,6 +79,8 @@ public class LockEngine {
 	private final LeaseGroups groups;
 
 	private final RollCall rollCall;
+
+	private final StateSync sync;
 
 	private final AcquisitionRegistry acquisitions;
 
@@ -131,7 +135,9 @@ public class LockEngine {
 				messages.check());
 		this.readWrite = new ReadWriteLocks(this.queues, createReadWriteRules(), entropy);
 		this.shutdown = new EngineShutdown(this.thread, log, this.acquisitions, this.groups, this.rollCall);
-		this.monitor = new LockMonitor(this, this.events, this.queues, this.nodes, this.groups);
+		this.sync = new StateSync(nodes, this.nodes, settings.namespace(), createSyncRules(), entropy);
+		this.monitor = new LockMonitor(this, this.events, this.queues, this.nodes, this.groups, this.sync);
+		this.thread.run(this.sync::start);
 		this.nodes.guard().onRestart(this.groups::renew);
 		for (int i = 0; i < nodes.size(); i++) {
 			int node = i;
@@ -139,6 +145,7 @@ public class LockEngine {
 				this.nodes.link(node).connected();
 				this.nodes.guard().queryStatus(node);
 				this.groups.renewFailed(node);
+				this.sync.connected(node);
 			});
 			// These renewals fail, and so report the leases as at risk
 			nodes.get(i).onReconnectFailed(() -> this.groups.renew(node));
@@ -178,6 +185,10 @@ public class LockEngine {
 
 	RollCallRules createRollCallRules() {
 		return new RollCallRules();
+	}
+
+	SyncRules createSyncRules() {
+		return new SyncRules();
 	}
 
 	HandOverPolicy createHandOverPolicy() {
@@ -465,6 +476,7 @@ public class LockEngine {
 
 	private void end(Duration timeout, Thread caller) {
 		this.closed = true;
+		this.sync.close();
 		this.queues.close();
 		this.readWrite.close();
 		this.acquisitions.close();

@@ -2,6 +2,7 @@ package io.quorumlock.quorum.engine;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -9,6 +10,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.internal.SharedLease;
+import io.quorumlock.status.NodeSyncStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,6 +57,11 @@ public interface LockManagerInternals {
 
 	/** Returns whether the lock manager is known to have no store. */
 	boolean hasNoStore();
+
+	/**
+	 * Returns the {@link LockMonitor#syncStatus()}, which is empty if it is not known.
+	 */
+	Map<String, NodeSyncStatus> syncStatus();
 
 	/**
 	 * Connects the locks and roles that code takes to a framework.

@@ -1,6 +1,7 @@
 package io.quorumlock.quorum.engine;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -24,10 +25,12 @@ import io.quorumlock.quorum.lease.QuorumCheckpoint;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.queue.LockQueues;
 import io.quorumlock.quorum.readwrite.ReadWriteLockView;
+import io.quorumlock.quorum.sync.StateSync;
 import io.quorumlock.status.HeldLocks;
 import io.quorumlock.status.LockStatus;
 import io.quorumlock.status.NodeOwnerReport;
 import io.quorumlock.status.NodeStatistics;
+import io.quorumlock.status.NodeSyncStatus;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,11 +51,15 @@ public final class LockMonitor {
 
 	private final ForcedReleaseHandler forced;
 
-	LockMonitor(LockEngine engine, LockListeners events, LockQueues queues, VotingNodes nodes, LeaseGroups groups) {
+	private final StateSync sync;
+
+	LockMonitor(LockEngine engine, LockListeners events, LockQueues queues, VotingNodes nodes, LeaseGroups groups,
+			StateSync sync) {
 		this.engine = engine;
 		this.events = events;
 		this.queues = queues;
 		this.nodes = nodes;
+		this.sync = sync;
 		this.commands = new CommandRouter(nodes, groups, engine.entropy());
 		this.forced = new ForcedReleaseHandler(engine, this, events, groups);
 	}
@@ -87,6 +94,15 @@ public final class LockMonitor {
 		return IntStream.range(0, this.nodes.size())
 			.mapToObj((node) -> this.nodes.link(node).statistics(this.nodes.guard().isQuarantined(node)))
 			.toList();
+	}
+
+	/**
+	 * Returns whether each node had the saved state when it last answered.
+	 * @return the status by the name of the node, which is empty unless the store is a
+	 * quorum of Redis nodes
+	 */
+	public Map<String, NodeSyncStatus> syncStatus() {
+		return this.sync.status();
 	}
 
 	/** Returns why a lease was lost, or {@code null} if it was not lost. */

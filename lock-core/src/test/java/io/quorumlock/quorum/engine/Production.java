@@ -17,6 +17,7 @@ import io.quorumlock.quorum.session.SessionListener;
 import io.quorumlock.quorum.session.SessionTimes;
 import io.quorumlock.quorum.session.Sessions;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.quorum.sync.SyncRules;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Variant;
 import io.quorumlock.time.EngineThread;
@@ -56,6 +57,11 @@ public class Production implements Variant {
 			}
 
 			@Override
+			SyncRules createSyncRules() {
+				return syncRules();
+			}
+
+			@Override
 			HandOverPolicy createHandOverPolicy() {
 				return parts.handOffs();
 			}
@@ -75,6 +81,10 @@ public class Production implements Variant {
 
 	protected RollCallRules rollCallRules() {
 		return new RollCallRules();
+	}
+
+	protected SyncRules syncRules() {
+		return new SyncRules();
 	}
 
 	/** Returns the rules of readers and writers for one engine. */

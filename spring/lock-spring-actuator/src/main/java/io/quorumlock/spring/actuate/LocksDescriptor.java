@@ -20,11 +20,13 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
  * has built its lock manager itself
  * @param disagreement what differs or is unknown, unless the instances agree
  * @param instances the instances that are registered in the store
+ * @param nodes whether each node is in sync, or {@code null} unless the store is a quorum
+ * of Redis nodes
  */
 public record LocksDescriptor(String instanceId, String namespace, int quorum, int held, int waiting,
 		List<LockDescriptor> locks, Map<String, Map<String, Map<String, ConfiguredTime>>> methods,
-		@Nullable Boolean instancesAgree, @Nullable String disagreement,
-		@Nullable List<InstanceDescriptor> instances) implements OperationResponseBody {
+		@Nullable Boolean instancesAgree, @Nullable String disagreement, @Nullable List<InstanceDescriptor> instances,
+		@Nullable Map<String, NodeSyncDescriptor> nodes) implements OperationResponseBody {
 
 	/** A lock, with the number of callers of this instance that wait for it. */
 	public record LockDescriptor(String name, List<String> keys, String scope, @Nullable HoldingDescriptor holding,

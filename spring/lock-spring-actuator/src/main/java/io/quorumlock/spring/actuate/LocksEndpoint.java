@@ -71,14 +71,18 @@ public class LocksEndpoint {
 	 */
 	@ReadOperation
 	public LocksDescriptor locks() {
-		NodeSetAgreement found = (this.agreement != null) ? this.agreement.await(probe()) : null;
+		CompletableFuture<QuorumHealth> health = (this.agreement != null) ? probe() : new CompletableFuture<>();
+		NodeSetAgreement found = (this.agreement != null) ? this.agreement.await(health) : null;
+		Map<String, NodeSyncDescriptor> nodes = NodeSyncDescriptor.of(health.getNow(new QuorumHealth(0, List.of())),
+				this.engine.monitor().syncStatus());
 		List<LockStatus> locks = this.engine.monitor().locks();
 		return new LocksDescriptor(this.engine.settings().instanceId(), this.engine.settings().namespace(),
 				this.engine.settings().quorum(), (int) locks.stream().filter((lock) -> lock.holding() != null).count(),
 				locks.stream().mapToInt(LockStatus::waiting).sum(),
 				locks.stream().sorted(LONGEST_FIRST).limit(MOST).map(this::describe).toList(), this.methods.get(),
 				(found != null) ? found.agreed() : null, (found != null) ? found.disagreement() : null,
-				(found != null) ? InstanceDescriptor.of(found) : null);
+				(found != null) ? InstanceDescriptor.of(found) : null,
+				(found == null || nodes.isEmpty()) ? null : nodes);
 	}
 
 	private CompletableFuture<QuorumHealth> probe() {

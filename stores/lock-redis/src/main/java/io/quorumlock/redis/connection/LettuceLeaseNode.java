@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 import io.lettuce.core.ConnectionFuture;
@@ -21,6 +22,8 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeLifecycle;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.node.set.SyncableNode;
 import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.BatchCodec;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -57,7 +60,7 @@ import org.slf4j.LoggerFactory;
  * All state changes on the engine's thread, which is also the event loop of the
  * connection. Any thread may start and close the node, and read its status.
  */
-public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
+public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(LettuceLeaseNode.class);
 
@@ -174,6 +177,11 @@ public final class LettuceLeaseNode implements LeaseNode, AutoCloseable {
 	@Override
 	public void onReconnectFailed(Runnable listener) {
 		this.lifecycle.onReconnectFailed(listener);
+	}
+
+	@Override
+	public void watchNodeSets(BiConsumer<PeerNodeSet, List<PeerNodeSet>> listener) {
+		this.servers.watchNodeSets(listener);
 	}
 
 	@Override

@@ -1,16 +1,20 @@
 package io.quorumlock.redis.registry;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetRegistry;
+import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
+import io.quorumlock.node.set.SyncableNode;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,6 +79,13 @@ public final class ServerIdentityTracker {
 		NodeSetRegistry registry = new ScriptNodeSetRegistry(connection, run, guard.member());
 		connection.onEnd(() -> guard.lost(node, registry));
 		return guard.use(node, registry);
+	}
+
+	/** See {@link SyncableNode#watchNodeSets}. */
+	public void watchNodeSets(BiConsumer<PeerNodeSet, List<PeerNodeSet>> listener) {
+		if (this.guard != null) {
+			this.guard.watch(listener);
+		}
 	}
 
 	/**

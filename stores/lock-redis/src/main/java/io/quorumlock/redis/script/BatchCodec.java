@@ -14,6 +14,7 @@ import io.quorumlock.node.HeldName;
 import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedValue;
+import io.quorumlock.node.SyncOperation;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
@@ -128,6 +129,9 @@ public final class BatchCodec {
 					heartbeat.intent().name().toLowerCase(Locale.ROOT), heartbeat.givenUp(), report.view().name(),
 					report.view().members(), report.enteredAt(), heartbeat.unflaggedMillis(), this.membersKey);
 		}
+		else if (operation instanceof SyncOperation sync) {
+			arguments.addAll(SyncCodec.encode(sync));
+		}
 	}
 
 	private static void add(List<String> arguments, Object... values) {
@@ -190,6 +194,9 @@ public final class BatchCodec {
 		if (operation instanceof Operation.ReadValue) {
 			return answer instanceof Answer.Saved || answer instanceof Answer.NotOwner;
 		}
+		if (operation instanceof SyncOperation sync) {
+			return SyncCodec.isPossible(sync, answer);
+		}
 		return answer instanceof Answer.Ok
 				|| (operation instanceof Operation.SaveValue && answer instanceof Answer.NotOwner);
 	}
@@ -224,6 +231,8 @@ public final class BatchCodec {
 				case "L" -> readHeld(text);
 				case "V" -> readVotingStatus(text.split(" ", -1));
 				case "R" -> readRollCallStatus(text.split(" ", -1));
+				case "K" -> SyncCodec.readStatus(text);
+				case "P" -> SyncCodec.readPage(text);
 				case "E" -> (fields.length == 2 && fields[1].matches("[A-Z]+"))
 						? new Answer.Failed(ServerError.of(fields[1]).reason()) : null;
 				default -> null;
@@ -309,7 +318,7 @@ public final class BatchCodec {
 	 * Parses a number in its canonical spelling: no sign, no leading zeros, and only
 	 * ASCII digits.
 	 */
-	private static long number(String text) {
+	static long number(String text) {
 		long value = Long.parseLong(text);
 		if (value < 0 || value >= LIMIT || !Long.toString(value).equals(text)) {
 			throw new IllegalArgumentException("Not a number");

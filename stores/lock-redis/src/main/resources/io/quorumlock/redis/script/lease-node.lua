@@ -20,6 +20,7 @@
 -- failover, replaced, successor   what this server has learned about the servers before and after it; see arrival-rules.lua
 -- notes           the node metadata, about the instances that use the node; see node-metadata.lua
 -- call, e:<id>, entrants, roll   the roll call; see membership-rules.lua
+-- sync:<namespace>, copier:<namespace>   the copying of the saved state; see sync-rules.lua
 -- s:<id>          a session: highest connection number seen, incarnation of the node, end (in milliseconds), reply channel
 --                 and public id of the holder, with ':' in between; counts only in the same incarnation
 -- n:<name>        fence, and of a grant: token, lease, session, and once it is yielded, the public id of the successor;
@@ -33,7 +34,7 @@
 --
 -- Answers: O ok, G gone, + granted, N no session, T taken, F free, S stale, A ahead, Q quarantined, V voting status,
 -- R status and view, L names that are held, X not the owner, M a saved value, E failed without effect,
--- Y yielded: the successor, and T on a second line.
+-- Y yielded: the successor, and T on a second line, K a sync record, P a page of the saved state.
 --
 -- The rules are those of NodeRules in Java, with the same names in the same order; both answer random operations alike.
 -- LeaseScript replaces each line that begins with '-- include' by the file that it names.
@@ -721,18 +722,20 @@ local short_millis = 2000
 
 -- include arrival-rules.lua
 
+-- include sync-rules.lua
+
 -- Two tables instead of one for each operation, as they are also created again for each batch.
 local operations = { a = acquire, x = release, o = open, r = renew }
 local arguments = { h = 2, b = 10, o = 4, r = 2, c = 1, a = 6, g = 5, x = 3, l = 1, n = 2, y = 4, s = 8,
-	t = 2, m = 4, p = 2, w = 4, z = 0 }
+	t = 2, m = 4, p = 2, w = 4, z = 0, R = 1, W = 2, C = 3, S = 2, F = 1, M = 3 }
 
 -- Runs one operation. An error, such as a value that is not ours, is the answer to this operation only: otherwise the
 -- batch would be left half done and unanswered.
 local function answer(operation, at, last)
 	local is_status = operation == 'h' or operation == 'b'
 	local is_move = operation == 'w' or operation == 'z'
-	local rule = operations[operation]
-		or (is_status and status_rules or is_move and arrival_rules or rare_operations)()[operation]
+	local rule = operations[operation] or (is_status and status_rules or is_move and arrival_rules
+		or match(operation, '%u') and sync_rules or rare_operations)()[operation]
 	local ok, result = pcall(rule, unpack(ARGV, at, last))
 	if ok then
 		return result

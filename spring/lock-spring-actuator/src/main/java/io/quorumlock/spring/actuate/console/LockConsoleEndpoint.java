@@ -25,6 +25,7 @@ import io.quorumlock.election.RoleStatus;
 import io.quorumlock.node.set.NodeSetAgreement;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.spring.actuate.EndpointWait;
+import io.quorumlock.spring.actuate.NodeSyncDescriptor;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.status.HeldLock;
@@ -170,7 +171,8 @@ public class LockConsoleEndpoint {
 			.toList();
 		return new ConsoleOverview(this.engine.settings().instanceId(), this.engine.settings().namespace(),
 				this.engine.ticker().now().truncatedTo(ChronoUnit.MILLIS),
-				new StoreTable(health, (this.store != null) ? this.store.products().get() : Map.of()),
+				new StoreTable(health, (this.store != null) ? this.store.products().get() : Map.of(),
+						NodeSyncDescriptor.of(health, this.engine.monitor().syncStatus())),
 				new HeldLocks(locks, held.complete()), roles(held), this.history.latest(HistoryEvent.Kind.WAITED),
 				this.history.latest(HistoryEvent.Kind.HELD), this.history.latest(HistoryEvent.Kind.LOST),
 				this.history.latest(HistoryEvent.Kind.LED), this.engine.monitor().commands().polls());

@@ -6,14 +6,16 @@ import java.util.Map;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.NodeProblem;
+import io.quorumlock.spring.actuate.NodeSyncDescriptor;
 
 /**
  * Renders the state of the store. It speaks of nodes and votes only if there are several
  * nodes.
  *
  * @param products what each node is, such as "PostgreSQL", by its name
+ * @param sync whether each node of a Redis quorum is in sync, by its name
  */
-record StoreTable(QuorumHealth health, Map<String, String> products) {
+record StoreTable(QuorumHealth health, Map<String, String> products, Map<String, NodeSyncDescriptor> sync) {
 
 	private static final String NO_LOCKS = "no lock can be acquired";
 
@@ -67,7 +69,17 @@ record StoreTable(QuorumHealth health, Map<String, String> products) {
 		}
 		String word = !node.up() ? Html.state("bad", "down") : node.voting()
 				? Html.state("good", hasSeveralNodes() ? "votes" : "up") : Html.state("warn", "quarantined");
-		return word + " " + Html.words(node.detail());
+		return word + " " + Html.words(node.detail()) + syncState(node);
+	}
+
+	private String syncState(NodeHealth node) {
+		NodeSyncDescriptor found = this.sync.get(node.node());
+		if (found == null || !node.up()) {
+			return "";
+		}
+		return " " + ((found.syncDetail() != null)
+				? Html.state("warn", "not in sync") + " " + Html.words(found.syncDetail())
+				: Html.state("good", "in sync"));
 	}
 
 	private static boolean isUnused(NodeHealth node) {

@@ -13,8 +13,10 @@ import io.quorumlock.LockManager;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.set.NodeSetAgreement;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.actuate.AgreementSource;
 import io.quorumlock.spring.actuate.InstanceDescriptor;
+import io.quorumlock.spring.actuate.NodeSyncDescriptor;
 import io.quorumlock.spring.actuate.health.HealthReport.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -40,8 +42,10 @@ public record LockHealthIndicator(LockManager lockManager, @Nullable String fail
 		QuorumHealth health = this.lockManager.health()
 			.toCompletableFuture()
 			.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+		Map<String, NodeSyncDescriptor> sync = NodeSyncDescriptor.of(health,
+				QuorumLockManager.internalsOf(this.lockManager).syncStatus());
 		Map<String, Object> nodes = new LinkedHashMap<>();
-		health.nodes().forEach((node) -> nodes.put(node.node(), details(node)));
+		health.nodes().forEach((node) -> nodes.put(node.node(), details(node, sync.get(node.node()))));
 		Map<String, Object> details = new LinkedHashMap<>();
 		details.put("nodesNeeded", health.needed());
 		details.put("nodesVoting", health.voting());
@@ -59,10 +63,16 @@ public record LockHealthIndicator(LockManager lockManager, @Nullable String fail
 		return new HealthReport(health.hasQuorum() ? Status.UP : Status.OUT_OF_SERVICE, details);
 	}
 
-	private static Map<String, Object> details(NodeHealth node) {
+	private static Map<String, Object> details(NodeHealth node, @Nullable NodeSyncDescriptor sync) {
 		Map<String, Object> details = new LinkedHashMap<>();
 		details.put("status", (node.up() ? Status.UP : Status.DOWN).name());
 		details.put("voting", node.voting());
+		if (sync != null) {
+			details.put("inSync", sync.inSync());
+			if (sync.syncDetail() != null) {
+				details.put("syncDetail", sync.syncDetail());
+			}
+		}
 		Duration latency = node.latency();
 		if (latency != null) {
 			details.put("latencyMillis", TimeUnit.NANOSECONDS.toMicros(latency.toNanos()) / 1000.0);

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
@@ -18,9 +19,11 @@ import io.quorumlock.election.Leader;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredInstance;
+import io.quorumlock.spring.actuate.NodeSyncDescriptor;
 import io.quorumlock.status.HeldLock;
 import io.quorumlock.status.HeldLocks;
 import io.quorumlock.status.HolderOrWaiter;
+import io.quorumlock.status.NodeSyncStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -183,6 +186,22 @@ class ConsolePageTests {
 	}
 
 	@Test
+	void onlyANodeThatAnswersIsInSync() {
+		QuorumHealth three = new QuorumHealth(2,
+				Stream.of("a", "b", "c")
+					.map((name) -> new NodeHealth(name, !name.equals("c"), !name.equals("c"), null, "CLOSED", ""))
+					.toList());
+		NodeSyncStatus inSync = new NodeSyncStatus(true, "");
+		Map<String, NodeSyncDescriptor> sync = NodeSyncDescriptor.of(three,
+				Map.of("a", inSync, "b", new NodeSyncStatus(false, "waiting for <script>"), "c", inSync));
+		assertThat(sync.get("c").inSync()).isFalse();
+		assertThat(new StoreTable(three, Map.of(), sync).html()).containsOnlyOnce(">in sync<")
+			.containsOnlyOnce(">not in sync<")
+			.contains("waiting for")
+			.doesNotContain("<script>");
+	}
+
+	@Test
 	void instancesFromTheStoreStayText() {
 		this.instances = new InstanceTable(
 				List.of(new RegisteredInstance("\"><i>", "<u>", Duration.ZERO, false, NODES),
@@ -224,7 +243,7 @@ class ConsolePageTests {
 
 	private String html() {
 		return new ConsolePage(
-				new ConsoleOverview("a", "shop", NOW, new StoreTable(this.health, Map.of("db", "PostgreSQL")),
+				new ConsoleOverview("a", "shop", NOW, new StoreTable(this.health, Map.of("db", "PostgreSQL"), Map.of()),
 						new HeldLocks(this.locks, this.complete), this.roles, this.waits, this.holds, this.losses,
 						this.terms, this.isHistoryLocal),
 				new JobTable(List.of(), NOW, null), this.instances, new ConsoleLinks("console", "locks", null, null),

@@ -1,0 +1,135 @@
+package io.quorumlock.quorum.sync;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.set.PeerNodeSet;
+import io.quorumlock.quorum.link.NodeLink;
+import io.quorumlock.quorum.link.VotingNodes;
+import io.quorumlock.status.NodeSyncStatus;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps what this instance has heard of the nodes and of the other instances, and
+ * concludes which nodes are in sync. It sends no requests.
+ */
+final class SyncTracker {
+
+	private final VotingNodes nodes;
+
+	private final List<String> names;
+
+	private final SyncRules rules;
+
+	private final SyncLog log;
+
+	private final long longestSaveMicros;
+
+	/** The readings of the nodes that answer, by their indexes. */
+	private final SortedMap<Integer, NodeReading> readings = new TreeMap<>();
+
+	/** An instance that {@linkplain SyncRules#savesElsewhere saves elsewhere}, if any. */
+	private @Nullable String dissenter;
+
+	/** Whether such an instance has appeared, and the mark may not say so yet. */
+	private boolean doubtsMark;
+
+	private volatile Map<String, NodeSyncStatus> status = Map.of();
+
+	SyncTracker(VotingNodes nodes, SyncRules rules, SyncLog log) {
+		this.nodes = nodes;
+		this.names = nodes.links().stream().map(NodeLink::name).toList();
+		this.rules = rules;
+		this.log = log;
+		this.longestSaveMicros = Math.min(TimeUnit.NANOSECONDS.toMicros(nodes.answerTimeoutNanos()),
+				TimeUnit.MILLISECONDS.toMicros(nodes.guard().statusQuery().guardMillis()));
+	}
+
+	SyncView view() {
+		return new SyncView(this.names, this.nodes.quorum(), List.copyOf(this.readings.values()));
+	}
+
+	/** Returns the status of each node by its name. Any thread may call this method. */
+	Map<String, NodeSyncStatus> status() {
+		return this.status;
+	}
+
+	boolean hasDissenter() {
+		return this.dissenter != null;
+	}
+
+	boolean doubtsMark() {
+		return this.doubtsMark;
+	}
+
+	/** Returns whether a mark has to be suspended, or a node may be brought in sync. */
+	boolean hasWork() {
+		SyncView view = view();
+		return this.doubtsMark || (!hasDissenter() && !view.all((node) -> this.rules.isInSync(node, view)));
+	}
+
+	/** Notes the outcome of reading a node's record. */
+	void read(int node, Answer answer) {
+		if (answer instanceof Answer.SyncStatus found) {
+			this.readings.put(node, new NodeReading(node, found.incarnation(),
+					this.rules.isSettled(found, this.longestSaveMicros), SyncRecord.read(found.text())));
+		}
+		else {
+			this.readings.remove(node);
+		}
+		publish();
+	}
+
+	/** Notes the incarnation that a node has reported with its status. */
+	void heard(int node, long incarnation) {
+		NodeReading former = this.readings.get(node);
+		if (former == null || former.incarnation() != incarnation) {
+			this.readings.put(node, new NodeReading(node, incarnation, false, SyncRecord.NONE));
+			publish();
+		}
+	}
+
+	void compare(PeerNodeSet self, List<PeerNodeSet> others) {
+		String found = others.stream()
+			.filter((other) -> this.rules.savesElsewhere(other, self, this.names.size()))
+			.map(PeerNodeSet::instance)
+			.findFirst()
+			.orElse(null);
+		this.doubtsMark |= found != null && this.dissenter == null;
+		this.dissenter = found;
+		publish();
+	}
+
+	/** Notes that no mark is in force from before the dissenter appeared. */
+	void settleDoubt() {
+		this.doubtsMark = false;
+		publish();
+	}
+
+	private void publish() {
+		SyncView view = view();
+		Map<String, NodeSyncStatus> all = new HashMap<>();
+		for (int node = 0; node < this.names.size(); node++) {
+			String obstacle = obstacle(this.readings.get(node), view);
+			this.nodes.link(node).setOutOfSync(this.readings.containsKey(node) && !obstacle.isEmpty());
+			all.put(this.names.get(node), new NodeSyncStatus(obstacle.isEmpty(), obstacle));
+		}
+		this.status = Map.copyOf(all);
+	}
+
+	private String obstacle(@Nullable NodeReading node, SyncView view) {
+		if (node == null) {
+			return "the node does not answer";
+		}
+		if (this.dissenter != null) {
+			return "waiting until instance " + this.dissenter + " has the same lock.nodes and lock.quorum as this one";
+		}
+		return (!this.doubtsMark && this.rules.isInSync(node, view)) ? "" : this.log.obstacle(view);
+	}
+
+}
