@@ -1,21 +1,14 @@
 package com.example.readme;
 
-import java.io.IOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.TestTimeouts;
 import org.json.JSONException;
@@ -42,19 +35,15 @@ import static org.assertj.core.api.Assertions.assertThatException;
 @ExtendWith(OutputCaptureExtension.class)
 class ReadmeTests {
 
-	private static final int FIRST_PORT = 7001;
-
 	@AutoClose
 	private final RedisQuorum redis = RedisQuorum.start(3);
-
-	private final HttpClient client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	@Test
 	void serviceLeadsReportsItsHealthAndLocksWithoutOneNode(@TempDir Path folder, CapturedOutput log) throws Exception {
 		try (ConfigurableApplicationContext context = start(
-				Files.writeString(folder.resolve("shop.yml"), block("yaml")))) {
-			String excerpt = block("json");
-			Await.sparinglyUntil("health says what the README shows", () -> health(context),
+				Files.writeString(folder.resolve("shop.yml"), Readme.block("yaml", this.redis)))) {
+			String excerpt = Readme.block("json", this.redis);
+			Await.sparinglyUntil("health says what the README shows", () -> Readme.health(context),
 					(answer) -> includes(answer, excerpt));
 			Await.until("the leader works", log::getAll,
 					(text) -> text.contains("Leading inbox in term") && text.contains("Reading the inbox"));
@@ -79,26 +68,6 @@ class ReadmeTests {
 		return SpringApplication.run(Application.class, "--spring.config.additional-location=" + configuration.toUri(),
 				"--server.address=127.0.0.1", "--server.port=0", "--lock.lease-time=" + TestTimeouts.LEASE_TIME,
 				"--lock.node-timeout=" + TestTimeouts.NODE_TIMEOUT, "--lock.locks.payments.wait-time=0");
-	}
-
-	/** Returns a block of the README, with the addresses of this test's servers. */
-	private String block(String language) throws IOException {
-		String block = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
-			.matcher(Files.readString(Project.ROOT.resolve("README.md")))
-			.results()
-			.findFirst()
-			.orElseThrow()
-			.group(1);
-		return Pattern.compile("localhost:(\\d+)")
-			.matcher(block)
-			.replaceAll(
-					(node) -> "127.0.0.1:" + this.redis.server(Integer.parseInt(node.group(1)) - FIRST_PORT).port());
-	}
-
-	private String health(ConfigurableApplicationContext context) {
-		String port = context.getEnvironment().getProperty("local.server.port");
-		URI uri = URI.create("http://127.0.0.1:" + port + "/actuator/health/lock");
-		return this.client.sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).join().body();
 	}
 
 	private static boolean includes(String answer, String excerpt) {
