@@ -50,6 +50,12 @@ final class ConflictReporter {
 		if (areSingleStores || other.elsewhere() || !self.format().equals(other.format())) {
 			return "not used until instance " + other.instance() + " is gone: " + describe(self, other);
 		}
+		if (this.listed.looksLike(other, self.quorum())) {
+			return NodeProblem.LISTS_DIFFER + ": instance " + other.instance() + " also needs " + other.votes()
+					+ ", but knows another server at one of these addresses. If a server was emptied or replaced, this "
+					+ "ends when that instance reconnects or its registration expires. Otherwise, check where the addresses lead"
+					+ memory(other);
+		}
 		// Nothing tells which of the two lists is the right one
 		return NodeProblem.LISTS_DIFFER + ": " + this.listed.beside(other, self.quorum())
 				+ ", and both could win the same lock; correct lock.nodes and lock.quorum on the instance whose "

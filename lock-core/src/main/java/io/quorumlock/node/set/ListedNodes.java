@@ -28,6 +28,14 @@ final class ListedNodes {
 		return health.nodes().stream().anyMatch((each) -> each.up() && each.node().equals(this.nodes.get(node)));
 	}
 
+	/**
+	 * Returns whether another instance has the same addresses and quorum. It can then
+	 * only differ in the servers that it has found there.
+	 */
+	boolean looksLike(PeerNodeSet other, int quorum) {
+		return other.quorum() == quorum && other.names().equals(names());
+	}
+
 	/** Shows the list of this instance beside the nodes of another instance. */
 	String beside(PeerNodeSet other, int quorum) {
 		return "this instance needs " + quorum + " of " + names() + ", instance " + other.instance() + " needs "

@@ -92,6 +92,16 @@ class NodeSetGuardTests {
 	}
 
 	@Test
+	void otherServerAtTheSameAddressIsNotBlamedOnTheList() {
+		oldIsThere();
+		NodeSetGuard other = member("new", 2);
+		assertThat(this.a.join("a", other)).isEmpty();
+		assertThat(this.b.join("b", other)).isEmpty();
+		assertThat(this.d.join("c", other)).contains("instance old also needs 2 of [a, b, c], but knows another server")
+			.doesNotContain("lock.nodes");
+	}
+
+	@Test
 	void nodesAreAddedAsFarAsQuorumsOverlap() {
 		oldIsThere();
 		NodeSetGuard other = member("new", 3);
