@@ -29,7 +29,7 @@ final class StateCopy {
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** The longest pause after a page. A page that takes longer waits for the network. */
+	/** The longest pause after a page. A slow page mostly waits for the network. */
 	private static final long LONGEST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
 
 	private static final long FRESH_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
@@ -185,7 +185,9 @@ final class StateCopy {
 			this.onDone.run();
 		}
 		else {
-			this.thread.schedule(Math.min(this.thread.nanos() - this.pageBegunAt, LONGEST_PAUSE_NANOS), this::run);
+			// Leaves two thirds of the time to the locks
+			long pause = 2 * (this.thread.nanos() - this.pageBegunAt);
+			this.thread.schedule(Math.min(pause, LONGEST_PAUSE_NANOS), this::run);
 		}
 	}
 

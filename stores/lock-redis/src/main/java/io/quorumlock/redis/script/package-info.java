@@ -7,7 +7,8 @@
  * {@code NodeRules}. It includes {@code status-rules.lua}, {@code node-metadata.lua} and
  * {@code membership-rules.lua}, which translate {@code StatusRules} and
  * {@code MembershipRules}, and describe what they store. {@code arrival-rules.lua}
- * handles instances that change their server, and {@code sync-rules.lua} copies the saved state between nodes.
+ * handles instances that change their server, and {@code sync-rules.lua} copies the saved
+ * state between nodes.
  */
 @NullMarked
 package io.quorumlock.redis.script;

@@ -10,7 +10,7 @@
 -- t  a saved value: its key and name, token, revision, remaining life (in milliseconds), and the value
 -- n  a name, and its fence
 local function sync_rules()
-	local page_size = 50
+	local page_size = 32
 	local codes = { ['%'] = '%25', ['\t'] = '%09', ['\n'] = '%0A' }
 	local characters = { ['%25'] = '%', ['%09'] = '\t', ['%0A'] = '\n' }
 

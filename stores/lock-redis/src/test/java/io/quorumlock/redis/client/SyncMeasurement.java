@@ -39,7 +39,7 @@ class SyncMeasurement {
 
 	private static final Duration QUIET = Duration.ofSeconds(15);
 
-	/** Calls at a fixed rate meet a slow moment as often as an application's calls do. */
+	/** A tight loop would make most of its calls in the pauses between the pages. */
 	private static final long INTERVAL_NANOS = 2_000_000;
 
 	private static final String FILL = """
