@@ -59,6 +59,7 @@ class NodeReplacementTests {
 
 	@Test
 	void nothingIsLostWhileAllNodesAreReplacedAndEmptied() throws Exception {
+		this.redis.servers().forEach(RedisServer::letVoteWithRollCall);
 		Files.writeString(this.folder.resolve("shop.yml"), Readme.block("yaml", this.redis));
 		this.instances.add(new Instance());
 		this.instances.add(new Instance());
