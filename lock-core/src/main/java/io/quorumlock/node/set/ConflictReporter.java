@@ -53,8 +53,8 @@ final class ConflictReporter {
 		if (this.listed.looksLike(other, self.quorum())) {
 			return NodeProblem.LISTS_DIFFER + ": instance " + other.instance() + " also needs " + other.votes()
 					+ ", but knows another server at one of these addresses. If a server was emptied or replaced, this "
-					+ "ends when that instance reconnects or its registration expires. Otherwise, check where the addresses lead"
-					+ memory(other);
+					+ "ends when that instance reconnects or its registration expires. Otherwise, check where "
+					+ "the addresses lead" + memory(other);
 		}
 		// Nothing tells which of the two lists is the right one
 		return NodeProblem.LISTS_DIFFER + ": " + this.listed.beside(other, self.quorum())

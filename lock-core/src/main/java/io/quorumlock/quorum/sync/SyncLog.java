@@ -40,10 +40,11 @@ final class SyncLog {
 		if (this.rules.mayMark(view)) {
 			this.warnings.reset();
 			if (this.rules.mayHaveLostValues(view)) {
-				logger
-					.warn("A quorum of the Redis nodes {} was emptied or replaced before the saved state could be copied, so "
-							+ "checkpoints, pauses and last runs may be missing or outdated. Check your jobs. Set appendonly "
-							+ "yes, and restart a node only while all nodes are in sync", view.latestMark().names());
+				logger.warn(
+						"A quorum of the Redis nodes {} was emptied or replaced before the saved state "
+								+ "could be copied, so checkpoints, pauses and last runs may be missing or outdated. "
+								+ "Check your jobs. Set appendonly yes, and restart a node only while all are in sync",
+						view.latestMark().names());
 			}
 		}
 		else if (lacksEarlierNodes(view)) {

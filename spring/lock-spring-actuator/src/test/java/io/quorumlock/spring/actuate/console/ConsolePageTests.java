@@ -172,7 +172,8 @@ class ConsolePageTests {
 						new RegisteredInstance("c", null, Duration.ofSeconds(3), false, NODES)),
 				Set.of("b", "d"), null);
 		assertThat(text()).contains("Last seen b 0.5 running 2 of x , y just now c unknown running 2 of x , y 3 s ago "
-				+ "d unknown holds a lock or leads unknown a 0.5 silent probably stopped 2 of x , y 90 s ago all agree");
+				+ "d unknown holds a lock or leads unknown "
+				+ "a 0.5 silent probably stopped 2 of x , y 90 s ago all agree");
 		this.instances = new InstanceTable(null, Set.of(), "No answer");
 		assertThat(text()).contains("Instances Unknown, because the store has not answered or has refused",
 				"no agreement No answer.");
