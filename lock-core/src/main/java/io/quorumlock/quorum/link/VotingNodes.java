@@ -50,11 +50,6 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 		return link(node).isAvailable() && !this.guard.isQuarantined(node);
 	}
 
-	/** Returns whether a node of a Redis quorum answers, but may lack saved values. */
-	public boolean hasNodeOutOfSync() {
-		return this.links.stream().anyMatch(NodeLink::isOutOfSync);
-	}
-
 	/** Returns whether so many requests are waiting that no quorum has room for more. */
 	public boolean areOverloaded() {
 		int withRoom = 0;

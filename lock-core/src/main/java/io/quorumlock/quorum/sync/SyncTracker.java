@@ -1,8 +1,10 @@
 package io.quorumlock.quorum.sync;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +35,9 @@ final class SyncTracker {
 	/** The readings of the nodes that answer, by their indexes. */
 	private final SortedMap<Integer, NodeReading> readings = new TreeMap<>();
 
+	/** The nodes that have failed to answer since the others were last in sync. */
+	private final Set<Integer> absentees = new HashSet<>();
+
 	/** An instance that {@linkplain SyncRules#savesElsewhere saves elsewhere}, if any. */
 	private @Nullable String dissenter;
 
@@ -59,18 +64,17 @@ final class SyncTracker {
 		return this.status;
 	}
 
-	boolean hasDissenter() {
-		return this.dissenter != null;
-	}
-
 	boolean doubtsMark() {
 		return this.doubtsMark;
 	}
 
 	/** Returns whether a mark has to be suspended, or a node may be brought in sync. */
 	boolean hasWork() {
-		SyncView view = view();
-		return this.doubtsMark || (!hasDissenter() && !view.all((node) -> this.rules.isInSync(node, view)));
+		return this.doubtsMark || (this.dissenter == null && !areInSync(view()));
+	}
+
+	private boolean areInSync(SyncView view) {
+		return view.all((node) -> this.rules.isInSync(node, view));
 	}
 
 	/** Notes the outcome of reading a node's record. */
@@ -81,6 +85,7 @@ final class SyncTracker {
 		}
 		else {
 			this.readings.remove(node);
+			this.absentees.add(node);
 		}
 		publish();
 	}
@@ -113,13 +118,25 @@ final class SyncTracker {
 
 	private void publish() {
 		SyncView view = view();
+		boolean areInSync = areInSync(view);
+		if (areInSync) {
+			this.absentees.clear();
+		}
 		Map<String, NodeSyncStatus> all = new HashMap<>();
 		for (int node = 0; node < this.names.size(); node++) {
 			String obstacle = obstacle(this.readings.get(node), view);
-			this.nodes.link(node).setOutOfSync(this.readings.containsKey(node) && !obstacle.isEmpty());
+			this.nodes.link(node).setMissedByCopy(!areInSync && wasMissed(this.readings.get(node), view));
 			all.put(this.names.get(node), new NodeSyncStatus(obstacle.isEmpty(), obstacle));
 		}
 		this.status = Map.copyOf(all);
+	}
+
+	/** Returns whether a pass has gone on without a node, or may be doing so. */
+	private boolean wasMissed(@Nullable NodeReading node, SyncView view) {
+		return node != null && (this.absentees.contains(node.node()) || view.sources()
+			.stream()
+			.map((source) -> source.stored().merged())
+			.anyMatch((merged) -> !merged.isEmpty() && !merged.contains(node.incarnation())));
 	}
 
 	private String obstacle(@Nullable NodeReading node, SyncView view) {
