@@ -65,8 +65,9 @@ class OperationsWalkTests {
 		LockManager locks = context.getBean(LockManager.class);
 		Lease lease = this.caller.submit(() -> locks.acquire(LeaseRequest.of("orders", "42"))).get();
 		AtomicReference<String> listing = new AtomicReference<>("");
-		Await.until("all nodes have listed the instances", () -> listing.updateAndGet((last) -> body(context, LOCKS)),
-				(seen) -> seen.contains("\"instancesAgree\":true"));
+		Await.until("all nodes have listed the instances and are in sync",
+				() -> listing.updateAndGet((last) -> body(context, LOCKS)),
+				(seen) -> seen.contains("\"instancesAgree\":true") && !seen.contains("\"inSync\":false"));
 		assertShown(context, "curl localhost:8080/actuator/locks", listing.get());
 		assertShown(context, "curl 'localhost:8080/actuator/locks/orders?key=42'",
 				body(context, LOCKS + "/orders?key=42"));

@@ -20,10 +20,11 @@ class ConnectionFailureTests {
 	private final FailureLog failures = new FailureLog("redis-1", LoggerFactory.getLogger(LOGGER));
 
 	@Test
-	void handshakeThatTimesOutPointsToAServerWithoutTls() {
+	void handshakeThatTimesOutDoesNotAdviseAPlainConnection() {
 		Throwable timeout = new RedisConnectionException("Unable to connect",
 				new SslHandshakeTimeoutException("handshake timed out"));
-		assertThat(ConnectionFailure.problem(timeout, true).reason()).contains("may not support TLS");
+		assertThat(ConnectionFailure.problem(timeout, true).reason()).contains("may be slow", "supports TLS")
+			.doesNotContain("redis://");
 	}
 
 	@Test

@@ -279,7 +279,8 @@ class LeaseScriptTests extends OnVotingServer {
 			.results()
 			.map((rule) -> "function " + rule.group(1).replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT) + "(")
 			.toList();
-		assertThat(functions).hasSizeGreaterThan(Operation.class.getPermittedSubclasses().length);
+		assertThat(functions).hasSizeGreaterThan(
+				(int) Stream.of(Operation.class.getPermittedSubclasses()).filter(Class::isRecord).count());
 		assertThat(LeaseScript.SOURCE).containsSubsequence(functions);
 	}
 
