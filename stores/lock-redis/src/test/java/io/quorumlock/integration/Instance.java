@@ -17,6 +17,7 @@ import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.client.PatientNodes;
 import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.status.NodeSyncStatus;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.time.Timers;
@@ -156,6 +157,14 @@ final class Instance implements AutoCloseable {
 	 */
 	void holdUpCallbacks(CompletableFuture<Void> until) {
 		this.gate = until;
+	}
+
+	/** Waits until the saved state has been copied, after which the instance is idle. */
+	void awaitSync() {
+		Await.sparinglyUntil("all nodes are in sync", () -> {
+			this.manager.health().toCompletableFuture().join();
+			return this.manager.engine().monitor().syncStatus().values().stream().allMatch(NodeSyncStatus::inSync);
+		});
 	}
 
 	@Override

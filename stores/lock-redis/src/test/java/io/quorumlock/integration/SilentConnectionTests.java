@@ -34,6 +34,8 @@ class SilentConnectionTests {
 					FaultyNetwork firewall = FaultyNetwork.to(quorum);
 					Instance trying = start("trying", firewall);
 					Instance waiting = start("waiting", firewall)) {
+				trying.awaitSync();
+				waiting.awaitSync();
 				Thread.sleep(IDLE.toMillis());
 				firewall.forget();
 				boolean granted = trying.isGranted(ORDER);
