@@ -1,16 +1,13 @@
 package io.quorumlock.spring.autoconfigure;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockProperties;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.testkit.PropertyMetadata;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -75,12 +72,10 @@ class LegacyPropertiesTests {
 
 	@Test
 	@SuppressWarnings("unchecked")
-	void theMetadataSaysTheSame() throws IOException {
+	void theMetadataSaysTheSame() {
 		Map<String, String> renamed = new TreeMap<>();
 		Map<String, String> removed = new TreeMap<>();
-		try (InputStream stream = LockProperties.class
-			.getResourceAsStream("/META-INF/spring-configuration-metadata.json")) {
-			String json = new String(stream.readAllBytes(), StandardCharsets.UTF_8);
+		for (String json : PropertyMetadata.documents()) {
 			for (Object each : (List<Object>) JsonParserFactory.getJsonParser().parseMap(json).get("properties")) {
 				Map<String, Object> property = (Map<String, Object>) each;
 				Map<String, String> deprecation = (Map<String, String>) property.getOrDefault("deprecation", Map.of());
