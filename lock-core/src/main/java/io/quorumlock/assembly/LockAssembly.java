@@ -21,6 +21,7 @@ import io.quorumlock.time.EngineLoop;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -95,7 +96,7 @@ public final class LockAssembly {
 			node.close();
 			thread.close();
 		};
-		closingOnFailure(close, () -> node.start().toCompletableFuture().join());
+		closingOnFailure(close, () -> Waits.join(node.start()));
 		return onNodes(List.of(node), thread, close);
 	}
 
@@ -115,7 +116,7 @@ public final class LockAssembly {
 					Entropy.system(), Objects.requireNonNullElse(this.callbacks, ownCallbacks));
 			this.firstUse.accept(manager);
 			// Until this instance has a membership view, its leases would be short
-			manager.engine().rollCall().introduction().join();
+			Waits.join(manager.engine().rollCall().introduction());
 			QuorumLockManager.internalsOf(manager).onClose(close);
 			return manager;
 		});

@@ -12,6 +12,7 @@ import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.internal.StackSpaceCheck;
 import io.quorumlock.quorum.engine.ActionContext;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +61,7 @@ final class LockedExecution {
 			return result;
 		}
 		finally {
-			shared.leave().toCompletableFuture().join();
+			Waits.join(shared.leave());
 		}
 	}
 

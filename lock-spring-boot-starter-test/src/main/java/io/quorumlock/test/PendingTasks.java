@@ -4,6 +4,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.quorumlock.time.Waits;
+
 /** Counts the tasks that are still running because of one action of a test. */
 final class PendingTasks {
 
@@ -35,7 +37,7 @@ final class PendingTasks {
 		this.lock.lock();
 		try {
 			for (int i = 0; this.underWay > 0 && i < WAITS; i++) {
-				this.over.awaitNanos(WAIT_NANOS);
+				Waits.run(() -> this.over.awaitNanos(WAIT_NANOS));
 			}
 		}
 		catch (InterruptedException ex) {

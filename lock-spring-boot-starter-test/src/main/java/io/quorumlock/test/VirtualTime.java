@@ -9,6 +9,7 @@ import java.util.function.BooleanSupplier;
 
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 
 /**
  * Virtual time for the lock engine: its clocks stand still until they are advanced. The
@@ -121,7 +122,8 @@ final class VirtualTime implements Ticker, Timers {
 	long awaitWhile(BooleanSupplier condition, long timeoutNanos) throws InterruptedException {
 		long left = timeoutNanos;
 		while (left > 0 && condition.getAsBoolean()) {
-			left = this.worked.awaitNanos(left);
+			long nanos = left;
+			left = Waits.call(() -> this.worked.awaitNanos(nanos));
 		}
 		return left;
 	}

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
@@ -16,6 +15,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.engine.Waiter;
+import io.quorumlock.time.Waits;
 
 /**
  * Advances virtual time while a thread waits, so that the wait ends at once. If another
@@ -50,7 +50,7 @@ final class VirtualWaiter implements Waiter {
 			this.jobs.requesting(lock);
 			// Whether readers are in the caller's way shows only after it has asked
 			long timeout = awaitThreads(lock, wait.toNanos(), () -> isOnlyRead(lock));
-			Future<AcquireResult> result = start.get();
+			CompletableFuture<AcquireResult> result = start.get();
 			timeout = awaitThreads(lock, timeout, result::isDone);
 			while (!result.isDone()) {
 				if (!this.time.step()) {
@@ -59,7 +59,7 @@ final class VirtualWaiter implements Waiter {
 				// The lock may be granted while another thread advances the time
 				timeout = awaitThreads(lock, timeout, result::isDone);
 			}
-			AcquireResult outcome = result.get();
+			AcquireResult outcome = Waits.get(result);
 			if (outcome instanceof AcquireResult.Acquired acquired) {
 				this.holders.put(acquired.lease(), Thread.currentThread());
 				this.jobs.acquired(acquired.lease());

@@ -7,6 +7,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.TracingSuppression;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,7 @@ final class Worker {
 		this.executor.shutdown();
 		wake();
 		try {
-			this.executor.awaitTermination(1, TimeUnit.SECONDS);
+			Waits.run(() -> this.executor.awaitTermination(1, TimeUnit.SECONDS));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 
 /**
  * Blocks the threads of callers, and lets them wake each other in a relay. One answer of
@@ -60,7 +61,7 @@ public final class RelayWaiter implements Waiter {
 			CompletableFuture<Void> woken = new CompletableFuture<>();
 			result.whenComplete((outcome, failure) -> wakeSoon(woken));
 			try {
-				woken.get();
+				Waits.get(woken);
 			}
 			finally {
 				// A caller that was woken wakes the next caller. A caller that was
@@ -70,7 +71,7 @@ public final class RelayWaiter implements Waiter {
 				}
 			}
 		}
-		return result.get();
+		return Waits.get(result);
 	}
 
 	private void wakeSoon(CompletableFuture<Void> caller) {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.locks.AbstractQueuedSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
@@ -14,6 +15,7 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.testing.ManualTimers;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.time.EngineLoop;
+import io.quorumlock.time.Waits;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,7 +63,7 @@ class RelayWaiterTests {
 			public CompletableFuture<AcquireResult> whenComplete(
 					BiConsumer<? super AcquireResult, ? super Throwable> action) {
 				CompletableFuture<AcquireResult> next = super.whenComplete(action);
-				carrier.join();
+				Waits.join(carrier);
 				return next;
 			}
 
@@ -97,8 +99,7 @@ class RelayWaiterTests {
 		Thread thread = new Thread(returned);
 		thread.setDaemon(true);
 		thread.start();
-		Await.until("the caller is parked",
-				() -> LockSupport.getBlocker(thread) instanceof CompletableFuture.AsynchronousCompletionTask);
+		Await.until("the caller is parked", () -> LockSupport.getBlocker(thread) instanceof AbstractQueuedSynchronizer);
 		return new Caller(thread, result, returned);
 	}
 

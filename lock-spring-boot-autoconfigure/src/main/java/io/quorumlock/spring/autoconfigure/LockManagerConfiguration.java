@@ -22,6 +22,7 @@ import io.quorumlock.spring.event.LockEventPublisher;
 import io.quorumlock.spring.time.CallbackThreads;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.time.Waits;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -129,7 +130,7 @@ class LockManagerConfiguration {
 	 */
 	private static void introduce(RollCall rollCall) {
 		if (rollCall.isNewcomer()) {
-			rollCall.introduction().join();
+			Waits.join(rollCall.introduction());
 		}
 	}
 

@@ -7,6 +7,7 @@ import io.quorumlock.jdbc.node.JdbcLeaseNode;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Waits;
 
 /**
  * Connects a lock manager to a database, without Spring. For example, to let one process
@@ -50,7 +51,7 @@ public final class JdbcLocks {
 			JdbcNodeSettings nodeSettings) {
 		// Use the tables at once: they count as new, and need no quarantine, only
 		// until other instances are connected
-		return new LockAssembly(settings).firstUse((manager) -> manager.health().toCompletableFuture().join())
+		return new LockAssembly(settings).firstUse((manager) -> Waits.join(manager.health()))
 			.onWorkerNode((guard, thread) -> new JdbcLeaseNode("database", dataSource, nodeSettings, guard,
 					Ticker.system(), thread));
 	}

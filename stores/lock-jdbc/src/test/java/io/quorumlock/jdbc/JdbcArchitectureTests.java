@@ -3,9 +3,13 @@ package io.quorumlock.jdbc;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.quorumlock.time.Waits;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 
 /**
@@ -35,9 +39,9 @@ class JdbcArchitectureTests {
 		noClasses().that()
 			.resideInAnyPackage("io.quorumlock.jdbc.store", "io.quorumlock.jdbc.fence")
 			.should()
-			.dependOnClassesThat()
-			.resideInAnyPackage("io.quorumlock.jdbc", "io.quorumlock.jdbc.node", "io.quorumlock.node.connection",
-					"io.quorumlock.time")
+			.dependOnClassesThat(resideInAnyPackage("io.quorumlock.jdbc", "io.quorumlock.jdbc.node",
+					"io.quorumlock.node.connection", "io.quorumlock.time")
+				.and(not(belongToAnyOf(Waits.class))))
 			.check(CLASSES);
 	}
 

@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
 import io.quorumlock.Lease;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.integration.support.locks.DistributedLock;
@@ -80,8 +81,10 @@ final class FormerLock {
 
 	private static boolean tryLock(Lock lock, Duration wait, @Nullable Duration ttl) throws InterruptedException {
 		try {
-			return (ttl != null && lock instanceof DistributedLock expiring) ? expiring.tryLock(wait, ttl)
-					: lock.tryLock(wait.toMillis(), TimeUnit.MILLISECONDS);
+			if (ttl != null && lock instanceof DistributedLock expiring) {
+				return Waits.call(() -> expiring.tryLock(wait, ttl));
+			}
+			return Waits.call(() -> lock.tryLock(wait.toMillis(), TimeUnit.MILLISECONDS));
 		}
 		catch (RuntimeException ex) {
 			// The registries for JDBC and Redis wrap an interruption of their wait

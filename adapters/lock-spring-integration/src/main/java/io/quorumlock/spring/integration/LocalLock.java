@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,15 +22,15 @@ final class LocalLock {
 	private int holds;
 
 	void lock() {
-		if (!isHeldByCurrentThread()) {
-			this.free.acquireUninterruptibly();
+		if (!isHeldByCurrentThread() && !this.free.tryAcquire()) {
+			Waits.uninterruptibly(this.free::acquire);
 		}
 		enter();
 	}
 
 	void lockInterruptibly() throws InterruptedException {
 		if (!isHeldByCurrentThread()) {
-			this.free.acquire();
+			Waits.run(this.free::acquire);
 		}
 		enter();
 	}
@@ -43,7 +44,8 @@ final class LocalLock {
 	}
 
 	boolean tryLock(Duration wait) throws InterruptedException {
-		boolean locked = isHeldByCurrentThread() || this.free.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS);
+		boolean locked = isHeldByCurrentThread()
+				|| Waits.call(() -> this.free.tryAcquire(wait.toNanos(), TimeUnit.NANOSECONDS));
 		if (locked) {
 			enter();
 		}

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,9 @@ public final class QuorumLockRegistry
 
 	private static final String DEFAULT_NAME = "spring-integration";
 
-	private static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS);
+	/** Avoids the common pool, whose workers may all wait for an abandoned lock. */
+	private static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS,
+			(check) -> DaemonThreads.threadWithoutContext(check, "lock-registry-check").start());
 
 	private final String name;
 

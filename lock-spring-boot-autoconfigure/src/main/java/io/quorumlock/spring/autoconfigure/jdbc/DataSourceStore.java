@@ -12,6 +12,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.StoreContext;
 import io.quorumlock.spring.datasource.LockConnections;
 import io.quorumlock.spring.datasource.UnsupportedDataSourceDetector;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
@@ -49,7 +50,7 @@ final class DataSourceStore implements DatabaseNode {
 		started.explainFailuresWith(
 				(ex) -> started.connectedUrl().isEmpty() ? UnsupportedDataSourceDetector.problemOf(ex) : null);
 		this.node = started;
-		started.start().toCompletableFuture().join();
+		Waits.join(started.start());
 		DatabaseSwitchDetector detector = new DatabaseSwitchDetector(started::connectedUrl, connections::urlAfterSwitch,
 				context.timers());
 		detector.start();

@@ -9,6 +9,7 @@ import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyExceptio
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import io.quorumlock.spring.autoconfigure.store.StoreContext;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +78,7 @@ final class JdbcUrlStore implements DatabaseNode {
 	public Connection connect(StoreContext context) {
 		JdbcLeaseNode node = new JdbcLeaseNode(this.dataSource.target().address(NAME), this.dataSource, this.settings,
 				context.guard(), context.ticker(), context.timers());
-		node.start().toCompletableFuture().join();
+		Waits.join(node.start());
 		return new Connection(List.of(node), "", node::close);
 	}
 

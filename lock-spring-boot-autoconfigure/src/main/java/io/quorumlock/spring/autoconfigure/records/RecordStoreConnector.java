@@ -14,6 +14,7 @@ import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.autoconfigure.store.StoreContext;
+import io.quorumlock.time.Waits;
 
 /** Connects to stores that implement {@link RecordStore}. Each of them is one node. */
 public final class RecordStoreConnector implements StoreConnector {
@@ -48,9 +49,8 @@ public final class RecordStoreConnector implements StoreConnector {
 		List<RecordLeaseNode> nodes = new ArrayList<>();
 		this.stores.forEach((name, store) -> nodes
 			.add(new RecordLeaseNode(name, store, this.settings, context.guard(), context.ticker(), context.timers())));
-		CompletableFuture.allOf(
-				nodes.stream().map((node) -> node.start().toCompletableFuture()).toArray(CompletableFuture<?>[]::new))
-			.join();
+		Waits.join(CompletableFuture.allOf(
+				nodes.stream().map((node) -> node.start().toCompletableFuture()).toArray(CompletableFuture<?>[]::new)));
 		return new Connection(List.copyOf(nodes), this.remarks, () -> nodes.forEach(RecordLeaseNode::close));
 	}
 

@@ -17,7 +17,7 @@ import io.quorumlock.spring.autoconfigure.store.StoreChoice;
 import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.autoconfigure.store.StoreContext;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
-import io.quorumlock.time.TimedWaits;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -93,7 +93,7 @@ final class RedisStoreConnector implements StoreConnector {
 
 	@Override
 	public void prepare() {
-		TimedWaits.atMost(FIRST_TOKEN_TIMEOUT, CompletableFuture
+		Waits.atMost(FIRST_TOKEN_TIMEOUT, CompletableFuture
 			.allOf(providers().map(ApplicationCredentials::prefetch).toArray(CompletableFuture<?>[]::new)));
 	}
 

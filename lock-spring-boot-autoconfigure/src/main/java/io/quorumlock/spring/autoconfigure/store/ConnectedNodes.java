@@ -27,6 +27,7 @@ import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.StartupCheck;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -266,7 +267,7 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 	Map<String, NodeProblem> problemsAfter(Duration pause) {
 		CompletableFuture<Void> over = new CompletableFuture<>();
 		timers().schedule(pause.toNanos(), () -> over.complete(null));
-		over.join();
+		Waits.join(over);
 		return problems();
 	}
 

@@ -13,8 +13,8 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.Operation;
 import io.quorumlock.time.Ticker;
-import io.quorumlock.time.TimedWaits;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ record NodeInspection(Duration maxClockSkew, Duration restartGuard, Timers timer
 	Map<String, NodeProblem> problems(List<? extends LeaseNode> nodes) {
 		Map<String, CompletableFuture<@Nullable NodeProblem>> questions = new LinkedHashMap<>();
 		nodes.forEach((node) -> questions.put(node.name(), problem(node)));
-		TimedWaits.atMost(TIMEOUT, CompletableFuture.allOf(questions.values().toArray(CompletableFuture<?>[]::new)));
+		Waits.atMost(TIMEOUT, CompletableFuture.allOf(questions.values().toArray(CompletableFuture<?>[]::new)));
 		Map<String, NodeProblem> problems = new LinkedHashMap<>();
 		questions.forEach((name, question) -> {
 			NodeProblem problem = question.getNow(SILENT);

@@ -22,9 +22,9 @@ import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyExceptio
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.time.Ticker;
-import io.quorumlock.time.TimedWaits;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.TracingSuppression;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -121,7 +121,7 @@ public final class OtherStoreDetector implements AutoCloseable {
 		CompletableFuture<?>[] tasks = this.stores.stream()
 			.map((store) -> CompletableFuture.runAsync(TracingSuppression.task(() -> task.accept(store)), store.thread))
 			.toArray(CompletableFuture<?>[]::new);
-		TimedWaits.atMost(timeout, CompletableFuture.allOf(tasks));
+		Waits.atMost(timeout, CompletableFuture.allOf(tasks));
 	}
 
 	/**

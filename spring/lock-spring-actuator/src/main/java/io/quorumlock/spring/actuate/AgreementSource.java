@@ -6,7 +6,7 @@ import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.set.NodeSetAgreement;
-import io.quorumlock.time.TimedWaits;
+import io.quorumlock.time.Waits;
 
 /** Asks the auto-configured store whether all instances use the same nodes and quorum. */
 @FunctionalInterface
@@ -23,7 +23,7 @@ public interface AgreementSource {
 		CompletableFuture<NodeSetAgreement> answer = health.thenCompose(this::read)
 			.exceptionally((failure) -> NodeSetAgreement.UNKNOWN)
 			.toCompletableFuture();
-		TimedWaits.atMost(Duration.ofSeconds(1), answer);
+		Waits.atMost(Duration.ofSeconds(1), answer);
 		return answer.getNow(NodeSetAgreement.UNKNOWN);
 	}
 

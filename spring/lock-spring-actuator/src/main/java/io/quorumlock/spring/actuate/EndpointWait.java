@@ -1,12 +1,13 @@
 package io.quorumlock.spring.actuate;
 
+import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /** Lets an endpoint wait for an answer of the lock engine or the election. */
@@ -43,7 +44,7 @@ public final class EndpointWait {
 	/** Returns the answer, or {@code null} if it has failed or has not come in time. */
 	public static <T> @Nullable T await(CompletionStage<T> answer) throws InterruptedException {
 		try {
-			return answer.toCompletableFuture().get(LIMIT_SECONDS, TimeUnit.SECONDS);
+			return Waits.get(answer, Duration.ofSeconds(LIMIT_SECONDS));
 		}
 		catch (ExecutionException | TimeoutException ex) {
 			return null;

@@ -5,6 +5,7 @@ import java.util.List;
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -34,7 +35,7 @@ public class LockJobsEndpoint {
 	/** Returns all jobs with their state and their last runs. */
 	@ReadOperation
 	public JobsDescriptor jobs() {
-		return new JobsDescriptor(this.coordinator.readStatus().join());
+		return new JobsDescriptor(Waits.join(this.coordinator.readStatus()));
 	}
 
 	/**
@@ -44,7 +45,7 @@ public class LockJobsEndpoint {
 	@ReadOperation
 	public @Nullable JobStatus job(@Selector String name) {
 		try {
-			return this.coordinator.readStatus(name).join();
+			return Waits.join(this.coordinator.readStatus(name));
 		}
 		catch (IllegalArgumentException ex) {
 			return null;

@@ -18,6 +18,7 @@ import io.quorumlock.event.NodeEvent;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -171,7 +172,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		this.queue.offer(() -> {
 		});
 		try {
-			this.thread.join(CLOSE_TIMEOUT.toMillis());
+			Waits.run(() -> this.thread.join(CLOSE_TIMEOUT.toMillis()));
 			if (this.thread.isAlive()) {
 				logger.warn("A listener of lock events is still busy at shutdown, so {} events are dropped. Move slow "
 						+ "work out of the listeners", this.queue.size());

@@ -10,6 +10,7 @@ import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.time.NonBlockingMarker;
 import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -442,7 +443,7 @@ final class ContainerControl {
 		long begunAt = this.ticker.nanos();
 		while (this.handingBack && this.container.takesMessages() && !this.closed
 				&& this.ticker.nanos() - begunAt < ContainerStop.LIMIT.toNanos()) {
-			LockSupport.parkNanos(POLL.toNanos());
+			Waits.uninterruptibly(() -> LockSupport.parkNanos(POLL.toNanos()));
 		}
 	}
 

@@ -9,6 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 
 import com.rabbitmq.client.Channel;
 import io.quorumlock.spring.boot.ForeignField;
+import io.quorumlock.time.Waits;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -122,7 +123,7 @@ final class RabbitDrain {
 		}
 		this.outOfTime = handOver;
 		while (this.container.isActive() && this.control.handOver() == handOver && !handOver.hasTimedOut()) {
-			LockSupport.parkNanos(POLL.toNanos());
+			Waits.uninterruptibly(() -> LockSupport.parkNanos(POLL.toNanos()));
 		}
 		return false;
 	}

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -31,6 +30,7 @@ import io.quorumlock.spring.leader.ListenerGate;
 import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.spring.method.AnnotatedBeans;
 import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -299,8 +299,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	static void awaitBriefly(Stream<ControlThread> threads, Function<ControlThread, CompletableFuture<Void>> step) {
 		try {
-			CompletableFuture.allOf(threads.map(step).toArray(CompletableFuture<?>[]::new))
-				.get(BRIEFLY.toMillis(), TimeUnit.MILLISECONDS);
+			Waits.get(CompletableFuture.allOf(threads.map(step).toArray(CompletableFuture<?>[]::new)), BRIEFLY);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

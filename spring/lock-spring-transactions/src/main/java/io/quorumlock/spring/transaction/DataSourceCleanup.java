@@ -19,6 +19,7 @@ import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.fence.FenceTable;
 import io.quorumlock.spring.transaction.FenceCleanup.Scheduler;
 import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -92,7 +93,7 @@ final class DataSourceCleanup {
 			}
 		}
 		try {
-			if (this.working.tryLock(STOP_SECONDS, TimeUnit.SECONDS)) {
+			if (Waits.call(() -> this.working.tryLock(STOP_SECONDS, TimeUnit.SECONDS))) {
 				this.working.unlock();
 			}
 		}

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -20,6 +19,7 @@ import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.BeanFactoryMethodCheck;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.ListenerKind;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -89,7 +89,7 @@ public final class CallerCheck {
 	/** Quartz starts before the campaigns, and does not repeat a run that was skipped. */
 	private void awaitStartup() {
 		try {
-			this.startup.get().get(QuorumLeaderElection.FIRST_ATTEMPT_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
+			Waits.get(this.startup.get(), QuorumLeaderElection.FIRST_ATTEMPT_LIMIT);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

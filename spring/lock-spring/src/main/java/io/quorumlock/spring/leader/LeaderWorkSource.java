@@ -3,7 +3,6 @@ package io.quorumlock.spring.leader;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
@@ -23,6 +22,7 @@ import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.observation.LockObservationContext;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -88,7 +88,7 @@ record LeaderWorkSource(LeaderElection election, LeaderDefinition definition, Sk
 
 	private static void await(CompletableFuture<Void> first) {
 		try {
-			first.get(QuorumLeaderElection.FIRST_ATTEMPT_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
+			Waits.get(first, QuorumLeaderElection.FIRST_ATTEMPT_LIMIT);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

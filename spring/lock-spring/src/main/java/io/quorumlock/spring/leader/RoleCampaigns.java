@@ -11,6 +11,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
@@ -206,7 +207,7 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 
 	@Override
 	public void stop() {
-		end().toCompletableFuture().join();
+		Waits.join(end());
 	}
 
 	private CompletionStage<Void> end() {

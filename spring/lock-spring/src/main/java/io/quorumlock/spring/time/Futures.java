@@ -7,6 +7,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.quorumlock.time.Waits;
+
 /** Combines, awaits and unwraps the futures with which the store answers. */
 public final class Futures {
 
@@ -20,7 +22,7 @@ public final class Futures {
 			.map((value) -> request.apply(value).toCompletableFuture())
 			.toList();
 		return CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new))
-			.thenApply((done) -> answers.stream().map(CompletableFuture::join).toList());
+			.thenApply((done) -> answers.stream().map(Waits::join).toList());
 	}
 
 	/** Starts a request, and turns an exception that it throws into a failed future. */
@@ -36,7 +38,7 @@ public final class Futures {
 	/** Blocks until an answer is there, and throws its exception unwrapped. */
 	public static <T> T await(CompletableFuture<T> answer) {
 		try {
-			return answer.join();
+			return Waits.join(answer);
 		}
 		catch (CompletionException ex) {
 			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;

@@ -10,6 +10,7 @@ import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,7 +119,7 @@ public final class SystemTimeSource implements TimeSource, DisposableBean {
 		Thread thread = this.timerThread;
 		if (thread != null && this.timers.getQueue().isEmpty()) {
 			try {
-				thread.join(IDLE_TIME.toMillis());
+				Waits.run(() -> thread.join(IDLE_TIME.toMillis()));
 			}
 			catch (InterruptedException ex) {
 				Thread.currentThread().interrupt();

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.IntSupplier;
 
@@ -17,6 +16,7 @@ import io.quorumlock.jdbc.fence.Fence.Outcome;
 import io.quorumlock.jdbc.fence.Fence.State;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.NameColumnCodec;
+import io.quorumlock.time.Waits;
 
 /**
  * A token with which several transactions of an instance enter the {@link Fence} side by
@@ -69,7 +69,7 @@ public final class SharedToken {
 	private static final class Publication {
 
 		/** Held by the transaction that raises the row. */
-		private final Lock turn = new ReentrantLock();
+		private final ReentrantLock turn = new ReentrantLock();
 
 		/** The number of this publication, or 0 if the row has yet to be raised. */
 		private final AtomicLong number = new AtomicLong();
@@ -77,24 +77,9 @@ public final class SharedToken {
 		/** Waits no longer than the statement that raises the row would. */
 		private void awaitTurn(int seconds) throws SQLException {
 			// Like a statement, the wait does not react to an interrupt
-			boolean interrupted = false;
-			try {
-				while (true) {
-					try {
-						if (this.turn.tryLock(seconds, TimeUnit.SECONDS)) {
-							return;
-						}
-						throw new SQLTimeoutException("An earlier transaction is still waiting at the fence");
-					}
-					catch (InterruptedException ex) {
-						interrupted = true;
-					}
-				}
-			}
-			finally {
-				if (interrupted) {
-					Thread.currentThread().interrupt();
-				}
+			Waits.uninterruptibly(() -> this.turn.tryLock(seconds, TimeUnit.SECONDS));
+			if (!this.turn.isHeldByCurrentThread()) {
+				throw new SQLTimeoutException("An earlier transaction is still waiting at the fence");
 			}
 		}
 

@@ -8,11 +8,11 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.TracingSuppression;
+import io.quorumlock.time.Waits;
 
 /**
  * Opens a connection on a thread of its own, so that the caller can stop waiting. Most
@@ -62,7 +62,7 @@ public final class ConnectionAttempt {
 	 */
 	public Connection await(Duration timeout) throws SQLException {
 		try {
-			return this.result.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
+			return Waits.get(this.result, timeout);
 		}
 		catch (ExecutionException ex) {
 			throw causeOf(ex);
@@ -78,7 +78,7 @@ public final class ConnectionAttempt {
 			}
 			// The attempt has ended in the meantime
 			try {
-				return this.result.join();
+				return Waits.join(this.result);
 			}
 			catch (CompletionException late) {
 				throw causeOf(late);

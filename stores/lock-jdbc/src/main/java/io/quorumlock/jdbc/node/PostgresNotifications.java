@@ -22,6 +22,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.worker.MessageLoop;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
@@ -242,7 +243,7 @@ final class PostgresNotifications {
 
 	private boolean awaitEnd() {
 		try {
-			return this.ended.await(5L * WRAPPER_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+			return Waits.call(() -> this.ended.await(5L * WRAPPER_CHECK_MILLIS, TimeUnit.MILLISECONDS));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -22,6 +22,7 @@ import io.quorumlock.records.node.RecordStore.Clock;
 import io.quorumlock.records.node.RecordStoreException;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.TracingSuppression;
+import io.quorumlock.time.Waits;
 import org.bson.BsonDateTime;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
@@ -98,8 +99,8 @@ final class DedicatedClient {
 	 */
 	void awaitFirstContact(Duration timeout) {
 		try {
-			if (!this.firstContact.await(timeout.toMillis(), TimeUnit.MILLISECONDS) || this.otherSets.includesAll()
-					|| allHaveFailed(this.client.getClusterDescription())) {
+			if (!Waits.call(() -> this.firstContact.await(timeout.toMillis(), TimeUnit.MILLISECONDS))
+					|| this.otherSets.includesAll() || allHaveFailed(this.client.getClusterDescription())) {
 				throw MongoFailures.exception(this.failures.withoutPrimary(this.client.getClusterDescription()));
 			}
 		}
@@ -195,7 +196,7 @@ final class DedicatedClient {
 		Thread closing = DaemonThreads.thread(TracingSuppression.task(this.client::close), "lock-mongodb-close");
 		closing.start();
 		try {
-			closing.join(CLOSE_MILLIS);
+			Waits.run(() -> closing.join(CLOSE_MILLIS));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -14,8 +14,8 @@ import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
-import io.quorumlock.time.TimedWaits;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +70,7 @@ public final class RecordLeaseNode extends WorkerNode<RecordConnection> {
 	}
 
 	private static void pause(Duration time) {
-		TimedWaits.atMost(time, new CompletableFuture<>());
+		Waits.atMost(time, new CompletableFuture<>());
 	}
 
 	@Override

@@ -11,7 +11,7 @@ import io.quorumlock.records.RecordNodeSettings;
 import io.quorumlock.records.testing.ForwardingStore;
 import io.quorumlock.records.testing.MemoryRecords;
 import io.quorumlock.testkit.junit.RealTime;
-import io.quorumlock.time.TimedWaits;
+import io.quorumlock.time.Waits;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +31,7 @@ class LongListingTests {
 				if (!prefix.equals(RecordKeys.NAMES)) {
 					return super.list(prefix, after);
 				}
-				TimedWaits.atMost(PAGE_TIME, new CompletableFuture<>());
+				Waits.atMost(PAGE_TIME, new CompletableFuture<>());
 				return new Page(Map.of(prefix + pages.incrementAndGet(), new Stored("1", "")), true);
 			}
 		};

@@ -17,6 +17,7 @@ import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -87,7 +88,7 @@ final class LockEventLoop implements AutoCloseable {
 			return;
 		}
 		try {
-			running.join(CLOSE_MILLIS);
+			Waits.run(() -> running.join(CLOSE_MILLIS));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -4,10 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisCommandInterruptedException;
+import io.lettuce.core.RedisException;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
@@ -19,8 +22,8 @@ import io.quorumlock.redis.connection.ShardedNode;
 import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
-import io.quorumlock.time.TimedWaits;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +102,7 @@ public final class RedisNodes implements AutoCloseable {
 			.toArray(CompletableFuture<?>[]::new);
 		// Waits a little longer than an attempt, whose own timeout reports the reason
 		Duration timeout = handshakeTimeout.plus(handshakeTimeout.dividedBy(4));
-		TimedWaits.atMost(timeout, CompletableFuture.allOf(attempts));
+		Waits.atMost(timeout, CompletableFuture.allOf(attempts));
 	}
 
 	/** Returns the nodes, in the order of their addresses. */
@@ -130,8 +133,21 @@ public final class RedisNodes implements AutoCloseable {
 	public void close() {
 		if (this.closed.compareAndSet(false, true)) {
 			this.connections.forEach(LettuceLeaseNode::close);
-			this.clients.forEach((client) -> client.shutdown(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS));
+			this.clients.forEach(RedisNodes::shutDown);
 			this.loop.close();
+		}
+	}
+
+	private static void shutDown(RedisClient client) {
+		try {
+			Waits.get(client.shutdownAsync(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS));
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new RedisCommandInterruptedException(ex);
+		}
+		catch (ExecutionException ex) {
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : new RedisException(ex.getCause());
 		}
 	}
 

@@ -1,12 +1,12 @@
 package io.quorumlock.redis.connection;
 
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -28,6 +28,7 @@ import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.BatchCodec;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -366,7 +367,7 @@ public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
 		}
 		this.thread.later(() -> shut(done));
 		try {
-			done.get(1, TimeUnit.SECONDS);
+			Waits.get(done, Duration.ofSeconds(1));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -18,6 +18,7 @@ import io.quorumlock.spring.actuate.AgreementSource;
 import io.quorumlock.spring.actuate.InstanceDescriptor;
 import io.quorumlock.spring.actuate.NodeSyncDescriptor;
 import io.quorumlock.spring.actuate.health.HealthReport.Status;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,9 +40,7 @@ public record LockHealthIndicator(LockManager lockManager, Supplier<@Nullable St
 
 	@Override
 	public HealthReport call() throws Exception {
-		QuorumHealth health = this.lockManager.health()
-			.toCompletableFuture()
-			.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS);
+		QuorumHealth health = Waits.get(this.lockManager.health(), LIMIT);
 		Map<String, NodeSyncDescriptor> sync = NodeSyncDescriptor.of(health,
 				QuorumLockManager.internalsOf(this.lockManager).syncStatus());
 		Map<String, Object> nodes = new LinkedHashMap<>();

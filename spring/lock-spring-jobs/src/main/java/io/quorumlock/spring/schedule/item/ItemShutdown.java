@@ -6,6 +6,7 @@ import java.util.concurrent.ExecutionException;
 
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.time.Waits;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -78,12 +79,12 @@ public final class ItemShutdown implements ApplicationListener<ContextClosedEven
 
 	private static void await(CompletableFuture<?> ended, List<ItemJobDetector.ItemJob> busy) {
 		try {
-			ended.get();
+			Waits.get(ended);
 		}
 		catch (InterruptedException ex) {
 			busy.forEach((job) -> job.queue().interrupt());
 			// A scheduler that awaits its termination waits for interrupted tasks too
-			ended.join();
+			Waits.join(ended);
 			Thread.currentThread().interrupt();
 		}
 		catch (ExecutionException ex) {

@@ -4,11 +4,11 @@ import java.lang.reflect.UndeclaredThrowableException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -57,7 +57,7 @@ public final class RunResult {
 	/** Blocks until the run has ended, and throws its exception if it has failed. */
 	public ScheduledRun await(Duration timeout) {
 		try {
-			return this.result.get(TimeUnit.NANOSECONDS.convert(timeout), TimeUnit.NANOSECONDS);
+			return Waits.get(this.result, timeout);
 		}
 		catch (ExecutionException ex) {
 			if (ex.getCause() instanceof Error error) {

@@ -20,6 +20,7 @@ import io.quorumlock.spring.schedule.stored.ScheduleInForce;
 import io.quorumlock.spring.schedule.stored.ShortDigest;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.time.Futures;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -207,7 +208,7 @@ public final class ScheduleRecorder {
 
 	private ScheduleInForce.@Nullable Entry known() {
 		CompletableFuture<ScheduleInForce.Entry> result = this.entry.get();
-		return (result != null && result.isDone() && !result.isCompletedExceptionally()) ? result.join() : null;
+		return (result != null && result.isDone() && !result.isCompletedExceptionally()) ? Waits.join(result) : null;
 	}
 
 }

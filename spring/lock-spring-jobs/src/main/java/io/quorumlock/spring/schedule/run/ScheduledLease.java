@@ -25,6 +25,7 @@ import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,7 +125,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 	}
 
 	void awaitEnd() {
-		this.ended.join();
+		Waits.join(this.ended);
 	}
 
 	@Override
@@ -159,7 +160,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 			this.scope.close();
 			this.scope = null;
 		}
-		release().toCompletableFuture().join();
+		Waits.join(release());
 	}
 
 	/** Releases the lease of a call that did not run the method. */

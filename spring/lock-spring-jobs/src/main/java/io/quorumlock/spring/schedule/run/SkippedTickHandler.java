@@ -15,6 +15,7 @@ import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -126,7 +127,7 @@ final class SkippedTickHandler {
 		CountDownLatch over = new CountDownLatch(1);
 		this.time.schedule(pause, over::countDown);
 		try {
-			over.await();
+			Waits.run(over::await);
 			return !this.application.isStopped();
 		}
 		catch (InterruptedException ex) {

@@ -3,6 +3,7 @@ package io.quorumlock.spring.method.call;
 import java.lang.reflect.Method;
 import java.util.concurrent.CompletionStage;
 
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 
@@ -36,12 +37,12 @@ public record BeanMethod(String bean, Method method) {
 
 	private static void await(@Nullable Object result) {
 		if (result instanceof CompletionStage<?> stage) {
-			stage.toCompletableFuture().join();
+			Waits.join(stage);
 		}
 		else if (result != null) {
 			ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
 			if (adapter != null) {
-				Flux.from(adapter.toPublisher(result)).then().block();
+				Waits.uninterruptibly(Flux.from(adapter.toPublisher(result)).then()::block);
 			}
 		}
 	}

@@ -8,6 +8,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.observation.call.CallObservation;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 	 * {@code lock.confirm-release} or after a scheduled run.
 	 */
 	void end() {
-		endAsync().toCompletableFuture().join();
+		Waits.join(endAsync());
 	}
 
 	/**

@@ -9,21 +9,21 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-/** Tests for {@link TimedWaits}. */
-class TimedWaitsTests {
+/** Tests for {@link Waits}. */
+class WaitsTests {
 
 	@Test
 	void waitEndsWithItsTimeAndKeepsAnInterrupt() {
 		Thread.currentThread().interrupt();
-		TimedWaits.atMost(Duration.ofMillis(1), new CompletableFuture<>());
+		Waits.atMost(Duration.ofMillis(1), new CompletableFuture<>());
 		assertThat(Thread.interrupted()).isTrue();
 	}
 
 	@Test
 	void waitEndsWithTheFuture() {
-		TimedWaits.atMost(Duration.ofDays(1), CompletableFuture.completedFuture(null));
-		assertThatExceptionOfType(CompletionException.class).isThrownBy(() -> TimedWaits.atMost(Duration.ofDays(1),
-				CompletableFuture.failedFuture(new IllegalStateException())));
+		Waits.atMost(Duration.ofDays(1), CompletableFuture.completedFuture(null));
+		assertThatExceptionOfType(CompletionException.class).isThrownBy(
+				() -> Waits.atMost(Duration.ofDays(1), CompletableFuture.failedFuture(new IllegalStateException())));
 	}
 
 }
