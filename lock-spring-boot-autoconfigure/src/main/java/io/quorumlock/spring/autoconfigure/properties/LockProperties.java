@@ -214,9 +214,23 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * caller gets the lock without asking the store. Set it for a lock that one instance
 	 * takes very often. The instance gives the lock up at once if another instance waits
 	 * for it. If not set, each release gives the lock back to the store.
+	 * @param refreshEntities Whether this lock refreshes the JPA entities that the caller
+	 * has read before it. Either value ends the warning that a refresh has changed an
+	 * entity. If not set, 'lock.refresh-entities' applies.
 	 */
 	public record Lock(@Nullable Duration leaseTime, @Nullable Duration waitTime, @Nullable Duration maxHold,
-			@Nullable Duration minHold, @Nullable Duration retain) {
+			@Nullable Duration minHold, @Nullable Duration retain, @Nullable Boolean refreshEntities) {
+
+		/** Creates the settings. */
+		@ConstructorBinding
+		public Lock {
+		}
+
+		/** Creates settings that consist only of durations. */
+		public Lock(@Nullable Duration leaseTime, @Nullable Duration waitTime, @Nullable Duration maxHold,
+				@Nullable Duration minHold, @Nullable Duration retain) {
+			this(leaseTime, waitTime, maxHold, minHold, retain, null);
+		}
 
 	}
 
