@@ -2,6 +2,7 @@ package io.quorumlock.time;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -10,6 +11,7 @@ import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -125,6 +127,41 @@ public final class Waits {
 				Thread.currentThread().interrupt();
 			}
 		}
+	}
+
+	/**
+	 * Calls another library that waits for a future, such as the blocking API of Lettuce.
+	 * A worker of the common pool hands the call to a new thread, and passes on an
+	 * interrupt. Any other thread makes the call itself.
+	 */
+	public static <T extends @Nullable Object> T outsideCommonPool(Supplier<T> call) {
+		if (!isOnCommonPool()) {
+			return call.get();
+		}
+		CompletableFuture<T> result = new CompletableFuture<>();
+		Thread thread = DaemonThreads.thread(() -> result.completeAsync(call, Runnable::run), "lock-call");
+		thread.start();
+		try {
+			run(thread::join);
+		}
+		catch (InterruptedException ex) {
+			thread.interrupt();
+			Thread.currentThread().interrupt();
+		}
+		try {
+			return join(result);
+		}
+		catch (CompletionException ex) {
+			if (ex.getCause() instanceof Error error) {
+				throw error;
+			}
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
+		}
+	}
+
+	/** Returns whether the current thread is a worker of the common pool. */
+	public static boolean isOnCommonPool() {
+		return ForkJoinPool.commonPool().equals(ForkJoinTask.getPool());
 	}
 
 	/** A result that arrives together with an interrupt is not thrown away. */

@@ -2,7 +2,6 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ForkJoinPool;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -12,6 +11,8 @@ import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.NoNode;
 import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.time.CallbackPool;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.EngineLoop;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -57,9 +58,13 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 		QuorumSettings any = new QuorumSettings(settings.namespace(), "test", 1, settings.longestLeaseTime(),
 				Duration.ZERO, null, Duration.ofMillis(1), new ClockDrift(0, Duration.ZERO), RetrySettings.DEFAULTS,
 				Duration.ZERO);
+		CallbackPool callbacks = new CallbackPool(DaemonThreads.named("lock-callback"));
 		QuorumLockManager manager = new QuorumLockManager(List.of(new NoNode("the LockManager was replaced", thread)),
-				any, time, thread, time.entropy(), ForkJoinPool.commonPool());
-		QuorumLockManager.internalsOf(manager).onClose(thread::close);
+				any, time, thread, time.entropy(), callbacks);
+		QuorumLockManager.internalsOf(manager).onClose(() -> {
+			thread.close();
+			callbacks.shutdown();
+		});
 		return manager;
 	}
 

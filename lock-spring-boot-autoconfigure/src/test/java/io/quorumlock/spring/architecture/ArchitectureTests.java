@@ -236,7 +236,7 @@ class ArchitectureTests {
 			.haveNameNotMatching(
 					".*\\.(RedisAuditEventRepository|FencedRedis|UnusedRedisProbe|FactoryConnectionDetails)")
 			.and()
-			.haveNameNotMatching(".*\\.ApplicationFactory(\\$.*)?")
+			.haveNameNotMatching(".*\\.(ApplicationFactory|FenceCommands)(\\$.*)?")
 			// Looks at the application's own cache
 			.and()
 			.doNotHaveSimpleName("RedisCacheWriters")

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.quorumlock.time.Entropy;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.audit.AuditEvent;
@@ -76,7 +77,14 @@ public final class RedisAuditEventRepository implements AuditEventRepository {
 	}
 
 	@Override
-	public synchronized void add(AuditEvent event) {
+	public void add(AuditEvent event) {
+		Waits.outsideCommonPool(() -> {
+			append(event);
+			return event;
+		});
+	}
+
+	private synchronized void append(AuditEvent event) {
 		String line = AuditChain.write(event, this.lastHash);
 		try {
 			addAndTrim(line, event.getTimestamp());
@@ -122,7 +130,7 @@ public final class RedisAuditEventRepository implements AuditEventRepository {
 	public List<AuditEvent> find(@Nullable String principal, @Nullable Instant after, @Nullable String type) {
 		Map<String, List<String>> chains = new LinkedHashMap<>();
 		for (MapRecord<String, String, String> each : Objects
-			.requireNonNull(this.streams.range(this.key, Range.unbounded()))) {
+			.requireNonNull(Waits.outsideCommonPool(() -> this.streams.range(this.key, Range.unbounded())))) {
 			if (!each.getValue().containsKey(LINE_OF_0_1)) {
 				chains.computeIfAbsent(each.getValue().getOrDefault(CHAIN, ""), (name) -> new ArrayList<>())
 					.add(each.getValue().getOrDefault(LINE, "?"));

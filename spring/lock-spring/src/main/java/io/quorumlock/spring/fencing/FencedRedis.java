@@ -3,7 +3,6 @@ package io.quorumlock.spring.fencing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.IntStream;
 
 import io.quorumlock.FencingToken;
@@ -20,7 +19,6 @@ import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.TransientDataAccessException;
 import org.springframework.data.redis.connection.ClusterSlotHashUtil;
 import org.springframework.data.redis.core.StringRedisTemplate;
-import org.springframework.data.redis.core.ZSetOperations;
 import org.springframework.data.redis.core.script.RedisScript;
 
 /**
@@ -68,7 +66,7 @@ public final class FencedRedis {
 			return redis.call('get', KEYS[1])
 			""", String.class);
 
-	private final StringRedisTemplate redis;
+	private final FenceCommands redis;
 
 	private final Ticker ticker;
 
@@ -90,7 +88,7 @@ public final class FencedRedis {
 	 * @param ticker the clock
 	 */
 	public FencedRedis(StringRedisTemplate redis, Ticker ticker) {
-		this.redis = redis;
+		this.redis = new FenceCommands(redis, INDEX);
 		this.ticker = ticker;
 	}
 
@@ -153,7 +151,7 @@ public final class FencedRedis {
 	}
 
 	private boolean run(List<String> keys, FencingToken token, String value) {
-		Long raised = this.redis.execute(RAISE, keys, token.toString(), value);
+		Long raised = this.redis.run(RAISE, keys, token.toString(), value);
 		if (raised == null) {
 			throw new IllegalStateException("FencedRedis cannot check a fencing token inside a Redis transaction, "
 					+ "because Redis answers only at its end. Give FencedRedis a StringRedisTemplate without "
@@ -171,11 +169,10 @@ public final class FencedRedis {
 	 */
 	private void sweep(String created) {
 		try {
-			ZSetOperations<String, String> index = this.redis.opsForZSet();
 			double now = (double) this.ticker.now().toEpochMilli();
-			index.add(INDEX, created, now);
-			for (String old : Objects.requireNonNull(index.rangeByScore(INDEX, 0, now - RETENTION.toMillis(), 0, 3))) {
-				forget(old, index, now);
+			this.redis.addToIndex(created, now);
+			for (String old : this.redis.firstOfIndex(3, now - RETENTION.toMillis())) {
+				forget(old, now);
 			}
 		}
 		catch (DataAccessException ex) {
@@ -184,21 +181,21 @@ public final class FencedRedis {
 	}
 
 	/** Removes the key that a member of the index names, unless its token has changed. */
-	private void forget(String member, ZSetOperations<String, String> index, double now) {
+	private void forget(String member, double now) {
 		String[] parts = member.split(" ", 2);
 		try {
-			String later = (parts.length == 2) ? this.redis.execute(FORGET, List.of(parts[1]), parts[0]) : null;
+			String later = (parts.length == 2) ? this.redis.run(FORGET, List.of(parts[1]), parts[0]) : null;
 			if (later != null) {
-				index.add(INDEX, later + " " + parts[1], now);
+				this.redis.addToIndex(later + " " + parts[1], now);
 			}
-			index.remove(INDEX, member);
+			this.redis.removeFromIndex(member);
 		}
 		catch (DataAccessException ex) {
 			if (isOutage(ex)) {
 				throw ex;
 			}
 			// Try again in a week. The member would otherwise stay ahead of all others
-			index.add(INDEX, member, now);
+			this.redis.addToIndex(member, now);
 			sweepFailed(ex);
 		}
 	}

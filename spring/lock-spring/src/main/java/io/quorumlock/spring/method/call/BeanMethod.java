@@ -42,7 +42,7 @@ public record BeanMethod(String bean, Method method) {
 		else if (result != null) {
 			ReactiveAdapter adapter = ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass());
 			if (adapter != null) {
-				Waits.uninterruptibly(Flux.from(adapter.toPublisher(result)).then()::block);
+				Waits.uninterruptibly(() -> Flux.from(adapter.toPublisher(result)).then().block());
 			}
 		}
 	}
