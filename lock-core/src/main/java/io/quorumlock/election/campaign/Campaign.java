@@ -66,6 +66,8 @@ final class Campaign {
 
 	final CandidateTracker candidates;
 
+	final PriorityBackoff backoff;
+
 	final RoleAcquirer acquirer;
 
 	final PreemptionCheck preemption;
@@ -96,7 +98,8 @@ final class Campaign {
 		this.channel = channel;
 		this.firstAttempt = new FirstAttempt(context);
 		this.leaders = new LeaderTracker(context, () -> channel.board.termBegan(context.role()));
-		this.candidates = new CandidateTracker(context, channel, counts, this::isAvailable);
+		this.backoff = new PriorityBackoff(context);
+		this.candidates = new CandidateTracker(context, channel, counts, this::isAvailable, this.backoff);
 		this.acquirer = new RoleAcquirer(context, this.transitions, this.leaders, this::isCampaigning,
 				this.candidates::standBackNanos, this::beginTerm, this.firstAttempt);
 
@@ -133,6 +136,16 @@ final class Campaign {
 		// that has answered during this term
 		this.candidates.startAnnouncing();
 		this.preemption.check();
+		if (this.backoff.hasFailed()) {
+			this.context.afterListeners(() -> grantHandled(begun));
+		}
+	}
+
+	private void grantHandled(TermLifecycle begun) {
+		if (!begun.isEnding()) {
+			this.backoff.reset();
+			this.candidates.announce();
+		}
 	}
 
 	void termEnded(boolean planned) {
@@ -191,6 +204,7 @@ final class Campaign {
 		this.pauses.remove(reason);
 		if (reason == PauseReason.OPERATOR) {
 			this.acquirer.endCooldown();
+			this.backoff.reset();
 		}
 		if (isCampaigning()) {
 			this.acquirer.stopLeavingToOthers();

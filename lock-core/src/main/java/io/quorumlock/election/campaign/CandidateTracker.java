@@ -58,6 +58,8 @@ final class CandidateTracker {
 
 	private final BooleanSupplier available;
 
+	private final PriorityBackoff backoff;
+
 	/** The other instances by their ids, including those that have withdrawn. */
 	private final Map<String, Presence> present = new ConcurrentSkipListMap<>();
 
@@ -84,11 +86,13 @@ final class CandidateTracker {
 	 * Creates an empty list. The supplier {@code available} tells whether this instance
 	 * could take the role, and must be safe to call from any thread.
 	 */
-	CandidateTracker(RoleContext context, RoleChannel channel, RolesPerInstance counts, BooleanSupplier available) {
+	CandidateTracker(RoleContext context, RoleChannel channel, RolesPerInstance counts, BooleanSupplier available,
+			PriorityBackoff backoff) {
 		this.context = context;
 		this.channel = channel;
 		this.counts = counts;
 		this.available = available;
+		this.backoff = backoff;
 		this.changedAt = now();
 		this.oldestAt = this.changedAt;
 	}
@@ -216,7 +220,7 @@ final class CandidateTracker {
 	}
 
 	private Candidate self() {
-		return new Candidate(this.context.self(), this.context.settings().priority());
+		return new Candidate(this.context.self(), this.backoff.priority());
 	}
 
 	/** Returns for how long a candidate counts that is expected within the given time. */

@@ -11,6 +11,11 @@ import io.quorumlock.election.term.TermLifecycle;
 record TermEndListener(Campaign campaign) implements TermLifecycle.Listener {
 
 	@Override
+	public void grantFailed() {
+		this.campaign.backoff.recordFailure();
+	}
+
+	@Override
 	public void expires(long number) {
 		this.campaign.channel.post(new RoleMessage.SteppedDown(this.campaign.context.role(), number));
 	}

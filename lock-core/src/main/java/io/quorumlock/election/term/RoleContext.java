@@ -59,7 +59,7 @@ public record RoleContext(String role, LockEngine engine, RoleSettings settings,
 	 * Runs a task on the engine's thread after the listeners have handled all events so
 	 * far.
 	 */
-	void afterListeners(Runnable task) {
+	public void afterListeners(Runnable task) {
 		this.events.afterwards(() -> later(task));
 	}
 

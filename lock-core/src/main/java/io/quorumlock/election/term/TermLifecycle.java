@@ -156,6 +156,7 @@ public final class TermLifecycle {
 
 	private void grantFailed() {
 		if (this.context.settings().onGrantedFailure() == OnGrantedFailure.STEP_DOWN) {
+			this.listener.grantFailed();
 			stepDown(StepDownPlan.planned(RevokeCause.STEP_DOWN, null, this.context.settings()));
 		}
 	}
@@ -397,6 +398,9 @@ public final class TermLifecycle {
 
 	/** Lets the campaign react to the end of a term. */
 	public interface Listener {
+
+		/** Called before the instance steps down because a listener has failed. */
+		void grantFailed();
 
 		/** Called when the lease is left to expire, after which the role is free. */
 		void expires(long number);
