@@ -62,6 +62,19 @@ public interface Jobs {
 	 * runs and its pause. An equal trigger leaves the schedule as it is, including its
 	 * initial delay, so you can pass all your jobs to this method again at an interval.
 	 * <p>
+	 * <strong>The context.</strong> A run that is caught up or started by hand gets the
+	 * context that the {@code TaskDecorator} of a {@code ThreadPoolTaskScheduler} or
+	 * {@code SimpleAsyncTaskScheduler} has captured in this call, and never that of the
+	 * operator. Scheduling again with an equal trigger keeps the former context. Let the
+	 * task set its own context in the following cases:
+	 * <ul>
+	 * <li>You call this method before Spring has begun to schedule, for example in a
+	 * {@code @PostConstruct} method instead of an {@code ApplicationRunner}.</li>
+	 * <li>You use virtual threads. Spring's {@code SimpleAsyncTaskScheduler} does not
+	 * pass the caller's context to the regular runs of a cron expression or a fixed rate.
+	 * If you wrap or extend that scheduler, the other runs do not get it either.</li>
+	 * </ul>
+	 * <p>
 	 * <strong>The state.</strong> This method does not wait for the store. The store
 	 * forgets the runs and the pause of the job between 80 and 90 days after the last
 	 * instance has stopped scheduling it. If you schedule the job again before that, with

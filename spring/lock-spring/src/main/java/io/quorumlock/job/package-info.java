@@ -17,7 +17,9 @@
  * twice and the job has run the first time, the library does not catch up the second
  * time, unless the job runs in every hour.</li>
  * <li>The {@code TaskDecorator}, the security context, the {@code ErrorHandler} and the
- * observation.</li>
+ * observation. If a run of a {@code @Scheduled} method is caught up or started by hand,
+ * the decorator wraps it too, but finds no context to copy: neither the operator's, nor
+ * that of the thread that has started the application.</li>
  * <li>The graceful shutdown. With virtual threads, Spring waits for a running
  * {@code cron} or {@code fixedRate} job only if you set both {@code await-termination}
  * and {@code await-termination-period} under {@code spring.task.scheduling.shutdown}.

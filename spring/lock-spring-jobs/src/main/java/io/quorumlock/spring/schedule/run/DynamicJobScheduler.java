@@ -10,8 +10,11 @@ import io.quorumlock.LockName;
 import io.quorumlock.job.ScheduledJob;
 import io.quorumlock.spring.lock.key.KeyFormatter;
 import io.quorumlock.spring.schedule.scheduler.JobTrigger;
+import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.DynamicJobName;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -31,6 +34,11 @@ public final class DynamicJobScheduler implements ApplicationListener<ContextClo
 	/** The most jobs that one instance may have. */
 	static final int LIMIT = 20_000;
 
+	/** The number of jobs from which a scheduler needs a concurrency limit. */
+	private static final int MANY = 100;
+
+	private static final Logger logger = LoggerFactory.getLogger(DynamicJobScheduler.class);
+
 	private final ApplicationContext context;
 
 	private final DynamicJob.Factory factory;
@@ -40,6 +48,8 @@ public final class DynamicJobScheduler implements ApplicationListener<ContextClo
 	private final Map<DynamicJobName, Entry> entries = new LinkedHashMap<>();
 
 	private @Nullable TaskScheduler scheduler;
+
+	private boolean concurrencyChecked;
 
 	/**
 	 * Creates the scheduler, which has to be added to the listeners of the context.
@@ -97,6 +107,7 @@ public final class DynamicJobScheduler implements ApplicationListener<ContextClo
 			entry.cancelFuture();
 			if (this.scheduler != null) {
 				entry.future = entry.job.start(this.scheduler, entry.trigger);
+				checkConcurrency(this.scheduler);
 			}
 			else {
 				entry.job.declare(entry.trigger);
@@ -106,6 +117,19 @@ public final class DynamicJobScheduler implements ApplicationListener<ContextClo
 			// Nobody would get a handle with which to cancel the job
 			remove(entry);
 			throw ex;
+		}
+	}
+
+	private void checkConcurrency(TaskScheduler target) {
+		if (this.concurrencyChecked || this.entries.size() < MANY) {
+			return;
+		}
+		this.concurrencyChecked = true;
+		if (TaskSchedulerDecorator.isUnlimited(target)) {
+			logger.warn("At least {} jobs share a scheduler that has no concurrency limit. Jobs that are due together "
+					+ "all start at once, and can fail for lack of a connection. Set "
+					+ "spring.task.scheduling.simple.concurrency-limit to less than the size of your connection pool. "
+					+ "If you define the SimpleAsyncTaskScheduler yourself, call setConcurrencyLimit() on it", MANY);
 		}
 	}
 

@@ -15,6 +15,9 @@ import org.springframework.scheduling.support.CronTrigger;
  */
 public final class SchedulerFields {
 
+	/** Stands for the decorator of a scheduler that has none. */
+	static final TaskDecorator NO_DECORATOR = (work) -> work;
+
 	private SchedulerFields() {
 	}
 
@@ -36,7 +39,7 @@ public final class SchedulerFields {
 	static @Nullable TaskDecorator decoratorOf(Object scheduler) {
 		if (ForeignField.SCHEDULER_DECORATOR.typeIn(scheduler.getClass()) == TaskDecorator.class) {
 			return (ForeignField.SCHEDULER_DECORATOR.read(scheduler) instanceof TaskDecorator decorator) ? decorator
-					: (work) -> work;
+					: NO_DECORATOR;
 		}
 		return null;
 	}

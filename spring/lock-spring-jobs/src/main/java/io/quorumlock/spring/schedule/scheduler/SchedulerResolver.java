@@ -3,6 +3,7 @@ package io.quorumlock.spring.schedule.scheduler;
 import java.time.Clock;
 import java.util.Objects;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.scheduling.TaskScheduler;
@@ -42,6 +43,13 @@ final class SchedulerResolver {
 		}
 		// A mock has no clock
 		return Objects.requireNonNullElseGet(scheduler.getClock(), Clock::systemDefaultZone);
+	}
+
+	/** Returns the scheduler within any proxies and wrappers. */
+	static TaskScheduler unwrap(TaskScheduler scheduler) {
+		TaskScheduler inner = (AopProxyUtils.getSingletonTarget(scheduler) instanceof TaskScheduler target) ? target
+				: SchedulerFields.delegateOf(scheduler);
+		return (inner != null) ? unwrap(inner) : scheduler;
 	}
 
 	/** Chooses the scheduler of a task exactly as Spring does. */

@@ -13,7 +13,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -23,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.Trigger;
+import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.config.ScheduledTaskRegistrar;
 
 /**
@@ -130,6 +130,19 @@ public final class TaskSchedulerDecorator {
 				executor, () -> (work) -> work, this::begin);
 	}
 
+	/**
+	 * Returns whether a scheduler from {@link #onScheduler} starts a thread for each call
+	 * of a dynamic job, however many are running.
+	 */
+	public static boolean isUnlimited(TaskScheduler scheduler) {
+		Runnable unqualified = () -> {
+		};
+		TaskScheduler actual = (scheduler instanceof MarkingScheduler marking) ? marking.actual.of(unqualified)
+				: scheduler;
+		return SchedulerResolver.unwrap(actual) instanceof SimpleAsyncTaskScheduler simple
+				&& !simple.isThrottleActive();
+	}
+
 	private void begin(TaskCall call) {
 		this.listeners.forEach((listener) -> listener.accept(call));
 	}
@@ -154,8 +167,11 @@ public final class TaskSchedulerDecorator {
 
 		private final SchedulerResolver actual;
 
+		private final ExtraCalls extraCalls;
+
 		MarkingScheduler(TaskScheduler target) {
 			this.target = target;
+			this.extraCalls = new ExtraCalls(target);
 			this.actual = new SchedulerResolver(target, TaskSchedulerDecorator.this.beans);
 		}
 
@@ -222,23 +238,15 @@ public final class TaskSchedulerDecorator {
 		private TaskHandle handle(Runnable task, TaskTiming timing) {
 			TaskSchedulerDecorator decorator = TaskSchedulerDecorator.this;
 			TaskOwner owner = (task instanceof DynamicTask) ? null : decorator.owners.of(task);
-			TaskHandle handle = new TaskHandle(task, owner, timing, this::runOnce,
+			Executor extra = (task instanceof DynamicTask) ? this.extraCalls.inCurrentContext(this.actual.of(task))
+					: this.extraCalls;
+			TaskHandle handle = new TaskHandle(task, owner, timing, extra,
 					() -> WorkDecorators.of(this.actual.of(task), decorator.beans), decorator::begin);
 			keep(handle);
 			if (task instanceof DynamicTask dynamic) {
 				dynamic.scheduledWith(handle);
 			}
 			return handle;
-		}
-
-		/**
-		 * Runs a task once, as soon as possible. It uses a trigger, because Spring then
-		 * handles the task's exceptions like those of a repeating task.
-		 */
-		@SuppressWarnings("FutureReturnValueIgnored")
-		private void runOnce(Runnable task) {
-			AtomicBoolean fired = new AtomicBoolean();
-			this.target.schedule(task, (context) -> fired.getAndSet(true) ? null : context.getClock().instant());
 		}
 
 	}
