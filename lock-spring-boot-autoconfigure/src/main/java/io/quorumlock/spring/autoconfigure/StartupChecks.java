@@ -64,7 +64,7 @@ final class StartupChecks
 		LateRoles late = new LateRoles(this.scanner.inspection(LeaderInspection.class), this.beans);
 		this.scanner.createdClasses().listen(late::add);
 		Quartz.jobClasses(this.beans).forEach(late::add);
-		containers().holdBackReactiveFunctions(annotated);
+		containers().inspectBindings(annotated);
 		List<LeasedMethod> methods = annotated.methods();
 		new Resilience4jCheck(this.beans).check(methods);
 		SchedulingCheck.check(methods, this.beans, this.context.getEnvironment());

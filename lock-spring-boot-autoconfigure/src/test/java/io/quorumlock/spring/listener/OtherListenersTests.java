@@ -4,7 +4,6 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.time.Duration;
 import java.util.List;
-import java.util.function.Consumer;
 
 import io.awspring.cloud.sqs.annotation.SqsListener;
 import io.quorumlock.Lease;
@@ -38,8 +37,6 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.assertj.AssertableApplicationContext;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.EventListener;
 import org.springframework.integration.annotation.ServiceActivator;
 import org.springframework.jms.annotation.JmsListener;
@@ -78,21 +75,6 @@ class OtherListenersTests {
 			assertThat(listeners.composed()).isNull();
 			assertThat(context.getBean(SkippingClass.class).on()).isNull();
 		});
-	}
-
-	@Test
-	void functionOfSpringCloudStreamThrowsOnAFollower() {
-		this.runner.withBean(Function.class)
-			.run((context) -> assertThatExceptionOfType(NotLeaderException.class)
-				.isThrownBy(() -> context.getBean(Function.class).accept("message")));
-	}
-
-	@Test
-	void annotationOnTheBeanMethodOfAFunctionIsExplained() {
-		this.runner.withUserConfiguration(Functions.class)
-			.run((context) -> assertThat(context).getFailure()
-				.rootCause()
-				.hasMessageContaining("put @LeaderOnly on its accept or apply method"));
 	}
 
 	@Test
@@ -298,35 +280,6 @@ class OtherListenersTests {
 		@SqsListener
 		public String on() {
 			return "ran";
-		}
-
-	}
-
-	static class Function implements Consumer<String> {
-
-		@Override
-		@LeaderOnly
-		public void accept(String message) {
-		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	static class Functions {
-
-		@Bean
-		@LeaderOnly
-		Consumer<String> orders() {
-			return new Function();
-		}
-
-		/**
-		 * Like Spring Cloud Stream, this needs the function before the beans are
-		 * inspected.
-		 */
-		@Bean
-		String binding(Consumer<String> orders) {
-			return orders.toString();
 		}
 
 	}

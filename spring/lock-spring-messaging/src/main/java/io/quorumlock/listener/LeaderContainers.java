@@ -26,8 +26,10 @@ import org.springframework.context.SmartLifecycle;
  * <li>Give the binding a {@code group}, which is the same on all instances. Spring Cloud
  * Stream does not start a stopped binding that has none.</li>
  * <li>Set {@code consumer.auto-startup=false} for the binding.</li>
- * <li>Call {@code BindingsLifecycleController.queryState} with the name of the binding,
- * and {@link #add} each {@code Binding} that it returns.</li>
+ * <li>Listen to {@code BindingCreatedEvent}, and {@link #add} its source if that
+ * {@code Binding} has the name of your binding. Do not ask
+ * {@code BindingsLifecycleController} for the binding, because it never returns one that
+ * is made late, after the broker was down at startup.</li>
  * <li>With the Kafka binder, also define a {@code ListenerContainerCustomizer} that calls
  * {@code setStopImmediate(true)} on the container's properties. Otherwise, the container
  * works through all records of its last poll before it stops. If that takes longer than

@@ -121,10 +121,15 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 
 	/**
 	 * Keeps those bindings of Spring Cloud Stream stopped that would discard their
-	 * messages. Call this method before the bindings start.
+	 * messages, and watches the others. Call this method before the bindings start.
 	 */
-	public void holdBackReactiveFunctions(AnnotatedBeans beans) {
+	public void inspectBindings(AnnotatedBeans beans) {
 		this.bindings.holdBackReactiveFunctions(beans);
+		this.bindings.expectBindings(beans);
+	}
+
+	LateBindings lateBindings() {
+		return this.bindings.late();
 	}
 
 	/** Returns {@code false} once the application has begun to shut down. */
@@ -189,10 +194,12 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	 * it.
 	 */
 	public List<StoppedContainer> stopped(String role) {
-		Stream<StoppedContainer> neverStarted = this.unguarded.entrySet()
+		Stream<StoppedContainer> withoutGuard = this.unguarded.entrySet()
 			.stream()
-			.filter((each) -> each.getKey().role().equals(role) && this.election.get().leadership(role).isLeader())
+			.filter((each) -> each.getKey().role().equals(role))
 			.map(Map.Entry::getValue);
+		Stream<StoppedContainer> neverStarted = Stream.concat(withoutGuard, lateBindings().of(role))
+			.filter((each) -> this.election.get().leadership(role).isLeader());
 		return Stream
 			.concat(threadsOf(role).flatMap((thread) -> Stream.ofNullable(thread.control().stopped())), neverStarted)
 			.toList();

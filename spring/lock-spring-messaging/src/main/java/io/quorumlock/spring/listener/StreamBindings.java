@@ -3,6 +3,7 @@ package io.quorumlock.spring.listener;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -20,6 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -39,9 +42,15 @@ final class StreamBindings {
 
 	static final String CONSUMER = "org.springframework.cloud.stream.binder.ConsumerProperties";
 
+	private static final String PLACEHOLDER = "org.springframework.cloud.stream.binding.BindingService$LateBinding";
+
+	private static final String CREATED = "org.springframework.cloud.stream.binder.BindingCreatedEvent";
+
 	private static final Logger logger = LoggerFactory.getLogger(StreamBindings.class);
 
 	private final Set<String> heldBack = ConcurrentHashMap.newKeySet();
+
+	private final LateBindings late = new LateBindings();
 
 	private final ApplicationContext context;
 
@@ -69,8 +78,7 @@ final class StreamBindings {
 		}
 		try {
 			for (Object function : functions()) {
-				for (String bean : StringUtils
-					.tokenizeToStringArray(String.valueOf(call(FUNCTION, function, "getFunctionDefinition")), "|,")) {
+				for (String bean : beansOf(function)) {
 					String method = reactive.get(bean);
 					if (method != null) {
 						holdBack(function, method);
@@ -98,6 +106,57 @@ final class StreamBindings {
 		}
 	}
 
+	LateBindings late() {
+		return this.late;
+	}
+
+	/**
+	 * Notes the input bindings of {@code @LeaderOnly} functions that wait to be added.
+	 */
+	void expectBindings(AnnotatedBeans beans) {
+		if (!ClassUtils.isPresent(BINDING, this.context.getClassLoader())
+				|| !(this.context instanceof ConfigurableApplicationContext application)) {
+			return;
+		}
+		application.addApplicationListener(this::onEvent);
+		try {
+			for (Object function : functions()) {
+				List<LeasedMethod> methods = Stream.of(beansOf(function))
+					.filter(beans.names()::contains)
+					.flatMap((bean) -> beans.methodsOf(bean).stream())
+					.filter((method) -> method.annotationType() == LeaderOnly.class
+							&& ListenerKind.of(method.type(), method.method()) == ListenerKind.UNMANAGED)
+					.toList();
+				if (!methods.isEmpty()) {
+					expect(function, methods.get(0));
+				}
+			}
+		}
+		catch (ReflectiveOperationException | RuntimeException | LinkageError ex) {
+			logger.debug("Cannot read the bindings, so late ones are not reported", ex);
+		}
+	}
+
+	private void expect(Object function, LeasedMethod method) throws ReflectiveOperationException {
+		for (String binding : inputsOf(function).toList()) {
+			Object consumer = Objects.requireNonNull(call(PROPERTIES, properties(), "getConsumerProperties", binding));
+			if (!this.heldBack.contains(binding) && Boolean.FALSE.equals(call(CONSUMER, consumer, "isAutoStartup"))) {
+				this.late.expect(binding, method);
+			}
+		}
+	}
+
+	private void onEvent(ApplicationEvent event) {
+		try {
+			if (event.getClass().getName().equals(CREATED)) {
+				this.late.created(nameOf(event.getSource()));
+			}
+		}
+		catch (ReflectiveOperationException | RuntimeException ex) {
+			logger.debug("Cannot read the binding of {}", event, ex);
+		}
+	}
+
 	/**
 	 * Returns whether a container may be started on the leader. Reports a binding that
 	 * will not start there.
@@ -107,10 +166,15 @@ final class StreamBindings {
 			if (!ClassUtils.isPresent(BINDING, this.context.getClassLoader()) || !type(BINDING).isInstance(container)) {
 				return true;
 			}
-			String binding = String.valueOf(call(BINDING, container, "getBindingName"));
+			String binding = nameOf(container);
 			if (this.heldBack.contains(binding)) {
 				return false;
 			}
+			if (container.getClass().getName().equals(PLACEHOLDER)) {
+				// If it is not reported as late, it is reported as stopped
+				return !this.late.isMissing(binding);
+			}
+			this.late.added(binding);
 			if (isInput(binding)
 					&& !StringUtils.hasText((String) call(PROPERTIES, properties(), "getGroup", binding))) {
 				logger.atError()
@@ -133,6 +197,15 @@ final class StreamBindings {
 			}
 		}
 		return false;
+	}
+
+	private String nameOf(Object binding) throws ReflectiveOperationException {
+		return String.valueOf(call(BINDING, binding, "getBindingName"));
+	}
+
+	private String[] beansOf(Object function) throws ReflectiveOperationException {
+		String definition = String.valueOf(call(FUNCTION, function, "getFunctionDefinition"));
+		return StringUtils.tokenizeToStringArray(definition, "|,");
 	}
 
 	private Collection<?> functions() throws ClassNotFoundException {

@@ -22,6 +22,7 @@ public record UnmanagedListenerCheck(LeaderInspection inspection, RoleContainers
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		if (event.getApplicationContext().equals(this.context)) {
+			this.containers.lateBindings().report(this.inspection);
 			this.inspection.throwingListeners().forEach(this::check);
 		}
 	}
@@ -35,7 +36,8 @@ public record UnmanagedListenerCheck(LeaderInspection inspection, RoleContainers
 						+ "method, and set onFollower = THROW to confirm that. See the page 'Leaders and listeners' "
 						+ "of the reference", listener.name());
 		}
-		else if (!this.containers.hasAdded(listener.role())) {
+		else if (!this.containers.hasAdded(listener.role())
+				&& this.containers.lateBindings().of(listener.role()).findAny().isEmpty()) {
 			logger.atWarn()
 				.addKeyValue("role", listener.role())
 				.log("{} is a message listener whose container also runs on followers. There it throws "

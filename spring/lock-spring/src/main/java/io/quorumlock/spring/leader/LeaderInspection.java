@@ -64,6 +64,11 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		return Set.copyOf(this.roles);
 	}
 
+	/** Returns the role of a {@code @LeaderOnly} method. */
+	public String roleOf(Class<?> type, Method method) {
+		return this.reader.role(type, method);
+	}
+
 	/** Adds a role that the application needs although no annotation names it. */
 	public void addRole(String role) {
 		this.roles.add(role);
