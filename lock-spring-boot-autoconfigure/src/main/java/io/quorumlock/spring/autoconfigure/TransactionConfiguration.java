@@ -4,11 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.quorumlock.LockName;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
+import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.boot.OptionalLibrary;
 import io.quorumlock.spring.reads.MyBatisCache;
+import io.quorumlock.spring.reads.RefreshChoice;
 import io.quorumlock.spring.reads.SessionCache;
 import io.quorumlock.spring.reads.SessionCacheRefresher;
 import io.quorumlock.spring.reads.jpa.PersistenceContexts;
@@ -47,7 +51,7 @@ class TransactionConfiguration {
 	@Bean
 	static TransactionRegistrar lockTransactionRegistrar(ConfigurableListableBeanFactory beans,
 			Environment environment) {
-		return new TransactionRegistrar(beans, refreshesEntities(beans, environment));
+		return new TransactionRegistrar(beans, () -> anyLockRefreshesEntities(beans, environment));
 	}
 
 	// Spring Boot adds this bean to its transaction manager, even if that is created too
@@ -92,19 +96,42 @@ class TransactionConfiguration {
 
 	private static SessionCacheRefresher earlierReads(ConfigurableListableBeanFactory beans, Environment environment) {
 		List<SessionCache> caches = new ArrayList<>();
-		if (refreshesEntities(beans, environment)) {
+		Function<LockName, RefreshChoice> choices = (lock) -> RefreshChoice.OFF;
+		if (OptionalLibrary.JPA.isPresent(beans.getBeanClassLoader())) {
+			choices = refreshChoices(beans, environment);
 			caches.add(new PersistenceContexts());
 		}
 		if (OptionalLibrary.MYBATIS.isPresent(beans.getBeanClassLoader())) {
 			caches.add(new MyBatisCache());
 		}
-		return new SessionCacheRefresher(caches, beans.getBeanProvider(TransactionAttributeSource.class).getIfUnique());
+		return new SessionCacheRefresher(caches, choices,
+				beans.getBeanProvider(TransactionAttributeSource.class).getIfUnique());
 	}
 
-	private static boolean refreshesEntities(ConfigurableListableBeanFactory beans, Environment environment) {
-		return OptionalLibrary.JPA.isPresent(beans.getBeanClassLoader())
-				&& !AnnotatedMethodConfiguration.isObserving(environment) && !Boolean.FALSE
-					.equals(Binder.get(environment).bind("lock.refresh-entities", Boolean.class).orElse(null));
+	private static Function<LockName, RefreshChoice> refreshChoices(BeanFactory beans, Environment environment) {
+		RefreshChoice general = generalChoice(environment);
+		Supplier<@Nullable LockSettings> provider = once(beans.getBeanProvider(LockSettings.class));
+		return (lock) -> {
+			LockSettings settings = provider.get();
+			Boolean own = (settings != null) ? settings.refreshesEntities(lock.name()) : null;
+			return (own != null) ? RefreshChoice.of(own) : general;
+		};
+	}
+
+	private static RefreshChoice generalChoice(Environment environment) {
+		return RefreshChoice.of(Binder.get(environment).bind("lock.refresh-entities", Boolean.class).orElse(null));
+	}
+
+	private static boolean anyLockRefreshesEntities(ConfigurableListableBeanFactory beans, Environment environment) {
+		if (!OptionalLibrary.JPA.isPresent(beans.getBeanClassLoader())
+				|| AnnotatedMethodConfiguration.isObserving(environment)) {
+			return false;
+		}
+		return generalChoice(environment) != RefreshChoice.OFF || beans.getBean(LockProperties.class)
+			.locks()
+			.values()
+			.stream()
+			.anyMatch((lock) -> Boolean.TRUE.equals(lock.refreshEntities()));
 	}
 
 }

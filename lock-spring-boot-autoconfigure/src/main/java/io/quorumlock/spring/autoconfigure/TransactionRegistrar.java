@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure;
 
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockManager;
@@ -31,11 +32,11 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 
 	private final ConfigurableListableBeanFactory beans;
 
-	private final boolean refreshesEntities;
+	private final BooleanSupplier refreshesEntities;
 
 	private final Supplier<TransactionalActionContext> actions = SingletonSupplier.of(this::createActions);
 
-	TransactionRegistrar(ConfigurableListableBeanFactory beans, boolean refreshesEntities) {
+	TransactionRegistrar(ConfigurableListableBeanFactory beans, BooleanSupplier refreshesEntities) {
 		this.beans = beans;
 		this.refreshesEntities = refreshesEntities;
 	}
@@ -67,7 +68,7 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 
 	@Override
 	public void afterSingletonsInstantiated() {
-		if (this.refreshesEntities && (LockUsage.locksInCode(this.beans)
+		if (this.refreshesEntities.getAsBoolean() && (LockUsage.locksInCode(this.beans)
 				|| this.beans.getBean("lockAnnotatedMethodScanner", AnnotatedMethodScanner.class)
 					.scan()
 					.methods()

@@ -185,6 +185,7 @@ class ChangedHibernateTests {
 			new ApplicationContextRunner()
 				.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, LockAutoConfiguration.class))
 				.withUserConfiguration(FakeLockManager.class, Service.class)
+				.withPropertyValues("lock.refresh-entities=true")
 				.withBean(LocalContainerEntityManagerFactoryBean.class, this::factory)
 				.run((context) -> {
 					this.factory = context.getBean(EntityManagerFactory.class);

@@ -50,6 +50,7 @@ class RefreshPreparationTests {
 		return Stream.of(Arguments.of(Locked.class, "", true), Arguments.of(LocksInCode.class, "", true),
 				Arguments.of(WithoutRefresh.class, "", false),
 				Arguments.of(Locked.class, "lock.refresh-entities=false", false),
+				Arguments.of(Locked.class, "lock.refresh-entities=false lock.locks.a.refresh-entities=true", true),
 				Arguments.of(Locked.class, "lock.mode=observe", false));
 	}
 
@@ -57,7 +58,7 @@ class RefreshPreparationTests {
 	@MethodSource("applications")
 	void listenersAreRegisteredOnlyIfALockCanCauseARefresh(Class<?> bean, String property, boolean expected) {
 		this.runner.withBean(bean)
-			.withPropertyValues(Stream.of(property).filter((each) -> !each.isEmpty()).toArray(String[]::new))
+			.withPropertyValues(Stream.of(property.split(" ")).filter((each) -> !each.isEmpty()).toArray(String[]::new))
 			.run((context) -> assertThat(eventsWithListeners(context).findAny().isPresent()).isEqualTo(expected));
 	}
 

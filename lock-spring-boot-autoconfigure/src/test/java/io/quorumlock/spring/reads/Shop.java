@@ -68,7 +68,7 @@ class Shop {
 
 	static AnnotationConfigApplicationContext start(String... properties) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
-		TestPropertyValues.of(properties).applyTo(context);
+		TestPropertyValues.of("lock.refresh-entities=true").and(properties).applyTo(context);
 		context.register(Shop.class, FakeLockManager.class);
 		context.refresh();
 		return context;

@@ -65,9 +65,11 @@
  * <h2>The refresh of entities</h2>
  * <p>
  * Once it holds a lock, the library refreshes the entities of the thread's persistence
- * context, unless {@code lock.refresh-entities} is {@code false}. The page "Working with
- * other libraries" of the reference documentation has the main rules and limits. These
- * are the details:
+ * context, as a safety net for code that does not take the lock first. That can change an
+ * entity even if nobody else has written, so the library warns of the first change until
+ * {@code lock.locks.<name>.refresh-entities} or {@code lock.refresh-entities} confirms
+ * the refresh or switches it off. The page "Working with other libraries" of the
+ * reference documentation has the main rules and limits. These are the details:
  * <ul>
  * <li>The entities stay attached, unless their rows have been deleted. The method no
  * longer finds a deleted entity. If a soft deletion sets a column that the entity does
@@ -94,7 +96,7 @@
  * JSON and converted objects are compared as trees. A column that the running transaction
  * has flushed is not compared at all.
  * <li>A {@code Blob} or a {@code Clob} that was read from the database is exchanged
- * without a comparison.
+ * without a comparison, and without a warning.
  * <li>The refresh costs one statement for each type of entity and one for each mapped
  * collection that is loaded, and it reads all their rows. A collection that has changed
  * costs a further statement. The first refresh of each type also takes a savepoint, in

@@ -44,7 +44,7 @@ final class Branch implements AutoCloseable {
 			.properties("spring.application.name=bank", "spring.datasource.hikari.minimum-idle=2",
 					"lock.restart-guard=0", "lock.fence-wait-time=" + TestTimeouts.LIMIT.toSeconds() + "s",
 					"lock.leader.drain-timeout=" + TestTimeouts.LIMIT.toSeconds() + "s", "lock.leader.cooldown=1ms",
-					"lock.leader.retry-interval=20ms")
+					"lock.leader.retry-interval=20ms", "lock.refresh-entities=true")
 			.properties(properties.toArray(String[]::new))
 			.run();
 		this.access = this.context.getBean(library, Access.class);

@@ -51,7 +51,7 @@ class CallbackTests extends OwnShopCase {
 
 	@Test
 	void triggerDoesNotRunTheCallbacksAgain() {
-		assertUnnoticed(() -> {
+		assertOnlyTakesOver("stamp", () -> {
 			locked(() -> find(Patient.class, 1).count++);
 			locked(() -> see(find(Patient.class, 1).text + find(Patient.class, 1).count++));
 			see(find(Patient.class, 1).loads);
@@ -60,7 +60,7 @@ class CallbackTests extends OwnShopCase {
 
 	@Test
 	void pendingChangeOfStateIsStillRecorded() {
-		assertUnnoticed(() -> transaction(() -> {
+		assertOnlyTakesOver("stamp", () -> transaction(() -> {
 			Order order = find(Order.class, 1);
 			order.note = "checked";
 			this.entities.flush();

@@ -74,7 +74,7 @@ class LobAndArrayTests extends ShopCase {
 
 	@Test
 	void changedLocatorIsRefreshed() {
-		assertThat(assertRefreshed(() -> {
+		assertThat(assertExchanged(() -> {
 			scan("old");
 			transaction(() -> {
 				Scan scan = find(Scan.class, 1);

@@ -68,7 +68,9 @@ public final class Shop implements AutoCloseable {
 
 	private volatile boolean locking;
 
-	private Shop(Consumer<GenericApplicationContext> beans, String... properties) {
+	private List<String> changeWarnings = List.of();
+
+	Shop(Consumer<GenericApplicationContext> beans, String... properties) {
 		this.application = new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 			.initializers((context) -> beans.accept((GenericApplicationContext) context))
 			.properties(TestTimeouts.properties())
@@ -94,7 +96,8 @@ public final class Shop implements AutoCloseable {
 			shared = new Shop(
 					(context) -> context.registerBean(PersistenceManagedTypes.class, () -> wholeModel(context)),
 					"spring.datasource.url=" + createDatabase(), HIBERNATE + "cache.region.factory_class=jcache",
-					HIBERNATE + "javax.cache.missing_cache_strategy=create");
+					HIBERNATE + "javax.cache.missing_cache_strategy=create",
+					"lock.locks.unrefreshed.refresh-entities=false");
 			shared.jdbc.batchUpdate("alter table branch drop column meters", "alter table place drop column meters");
 		}
 		return shared;
@@ -196,8 +199,21 @@ public final class Shop implements AutoCloseable {
 				failure = ex;
 			}
 			List<String> rows = this.tables.stream().flatMap((each) -> each.rows(topics).stream()).toList();
+			this.changeWarnings = warnings.changes();
 			return new Outcome(rows, List.copyOf(this.seen), failure, warnings.messages(), statements.get());
 		}
+	}
+
+	/**
+	 * Returns the warnings of the last run that the refresh has changed an entity. They
+	 * are no part of the outcome, because they do not excuse a lost update.
+	 */
+	List<String> changeWarnings() {
+		return this.changeWarnings;
+	}
+
+	<T> T bean(Class<T> type) {
+		return this.application.getBean(type);
 	}
 
 	/** Runs work in one persistence context, as open-in-view does for a web request. */

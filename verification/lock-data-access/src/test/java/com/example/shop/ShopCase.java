@@ -44,6 +44,15 @@ abstract class ShopCase {
 	Outcome assertUnnoticed(Runnable program) {
 		Outcome outcome = assertSameData(program);
 		assertThat(outcome.warnings()).isEmpty();
+		assertThat(this.shop.changeWarnings()).isEmpty();
+		return outcome;
+	}
+
+	/** Asserts the same, except for a value that the database has computed. */
+	Outcome assertOnlyTakesOver(String attribute, Runnable program) {
+		Outcome outcome = assertSameData(program);
+		assertThat(outcome.warnings()).isEmpty();
+		assertThat(this.shop.changeWarnings()).singleElement().asString().contains("(attribute '" + attribute + "')");
 		return outcome;
 	}
 
@@ -62,11 +71,18 @@ abstract class ShopCase {
 	}
 
 	/**
-	 * Asserts that the locks make a difference in a race, without an exception or a
-	 * warning.
+	 * Asserts that the locks make a difference in a race and say so, without an exception
+	 * or any other warning.
 	 * @return the values that the program has seen
 	 */
 	List<String> assertRefreshed(Runnable program) {
+		List<String> seen = assertExchanged(program);
+		assertThat(this.shop.changeWarnings()).isNotEmpty();
+		return seen;
+	}
+
+	/** Asserts the same for a LOB, which is not compared and so needs no warning. */
+	List<String> assertExchanged(Runnable program) {
 		Outcome without = run(false, program);
 		Outcome with = run(true, program);
 		assertThat(with.failure()).isNull();

@@ -173,8 +173,10 @@ class SkippedEntityTests {
 				Outcome alone = deposit.apply(NOBODY);
 				assertThat(alone.rows()).startsWith("110:null:{5,9}");
 				assertThat(alone.warnings()).isEmpty();
+				assertThat(this.shop.changeWarnings()).isEmpty();
 				assertThat(deposit.apply("update wallet set balance = 107; insert into coins values (1, 7)").rows())
 					.startsWith("117:null:{5,7,9}");
+				assertThat(this.shop.changeWarnings()).singleElement().asString().contains("'balance'", "'coins'");
 			}
 		}
 

@@ -31,9 +31,12 @@ final class Warnings extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 
 	private final List<String> messages = new ArrayList<>();
 
+	private final List<String> changes = new ArrayList<>();
+
 	Warnings(ApplicationContext application) {
 		SessionCacheRefresher reads = Objects.requireNonNull(application.getBean(TransactionListeners.class).reads());
 		((WarnOnce) ReflectionTestUtils.getField(reads, "warnOnce")).reset();
+		((WarnOnce) ReflectionTestUtils.getField(reads, "warnOnceForLock")).reset();
 		start();
 		this.library.addAppender(this);
 		this.library.setAdditive(false);
@@ -44,8 +47,13 @@ final class Warnings extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 	protected void append(ILoggingEvent event) {
 		// The library's own threads may warn of a slow machine
 		if (event.getLevel().isGreaterOrEqual(Level.WARN) && this.thread.equals(Thread.currentThread())) {
-			this.messages.add(event.getFormattedMessage());
+			String message = event.getFormattedMessage();
+			(message.contains("to confirm the refresh") ? this.changes : this.messages).add(message);
 		}
+	}
+
+	List<String> changes() {
+		return List.copyOf(this.changes);
 	}
 
 	List<String> messages() {

@@ -1,5 +1,5 @@
 /**
- * Checks that a lock changes nothing in a JPA program if nobody else writes, and that the
+ * Checks that a lock leaves common JPA programs alone if nobody else writes, and that a
  * program sees what another holder has written. {@code ShopCase} is the base of the
  * tests.
  */

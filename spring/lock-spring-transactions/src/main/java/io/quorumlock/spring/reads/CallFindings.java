@@ -28,6 +28,8 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 
 	private final WarnOnce warnOnce;
 
+	private final RefreshWarnings warnings;
+
 	private final List<Runnable> checks = new ArrayList<>();
 
 	/** The checks that only warn, and that also apply if the call does not write. */
@@ -71,10 +73,15 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	 */
 	private @Nullable Supplier<RuntimeException> refusal;
 
-	CallFindings(Supplier<String> name, @Nullable CallFindings outer, WarnOnce warnOnce) {
+	CallFindings(Supplier<String> name, @Nullable CallFindings outer, WarnOnce warnOnce, RefreshWarnings warnings) {
 		this.name = SingletonSupplier.of(name);
 		this.outer = outer;
 		this.warnOnce = warnOnce;
+		this.warnings = warnings;
+	}
+
+	RefreshChoice choice() {
+		return this.warnings.choice();
 	}
 
 	String name() {
@@ -119,6 +126,16 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 
 	private Stream<CallFindings> withOuterCalls() {
 		return Stream.iterate(this, Objects::nonNull, (each) -> each.outer);
+	}
+
+	@Override
+	public void changed(String entity, Collection<String> parts) {
+		this.warnings.changed(entity, parts);
+	}
+
+	@Override
+	public void costly(int entities, int refreshes) {
+		this.warnings.costly(entities, refreshes);
 	}
 
 	@Override

@@ -28,7 +28,7 @@ public final class EarlierReads {
 	}
 
 	static EarlierReads ofThread(List<SessionCache> caches) {
-		if (caches.isEmpty() || TransactionSynchronizationManager.getResourceMap().isEmpty()) {
+		if (caches.isEmpty()) {
 			return NONE;
 		}
 		return new EarlierReads(caches, contents(caches).limit(SAMPLE_SIZE).map(WeakReference::new).toList());

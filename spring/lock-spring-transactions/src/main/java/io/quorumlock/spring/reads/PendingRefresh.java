@@ -1,5 +1,7 @@
 package io.quorumlock.spring.reads;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -15,6 +17,8 @@ final class PendingRefresh implements TransactionSynchronization {
 
 	private boolean settled;
 
+	private boolean includesEntities;
+
 	private PendingRefresh() {
 	}
 
@@ -22,15 +26,29 @@ final class PendingRefresh implements TransactionSynchronization {
 		return TransactionSynchronizationManager.hasResource(PendingRefresh.class);
 	}
 
-	static void add() {
-		if (!exists()) {
-			PendingRefresh pending = new PendingRefresh();
+	static void add(RefreshChoice choice) {
+		PendingRefresh pending = current();
+		if (pending == null) {
+			pending = new PendingRefresh();
 			TransactionSynchronizationManager.registerSynchronization(pending);
 			pending.resume();
 		}
+		pending.includesEntities |= choice != RefreshChoice.OFF;
 	}
 
-	static void settle() {
+	/** A lock that leaves entities alone cannot stand in for one that refreshes them. */
+	static void settle(RefreshChoice choice) {
+		PendingRefresh pending = current();
+		if (pending != null && (choice != RefreshChoice.OFF || !pending.includesEntities)) {
+			settle();
+		}
+	}
+
+	private static @Nullable PendingRefresh current() {
+		return (PendingRefresh) TransactionSynchronizationManager.getResource(PendingRefresh.class);
+	}
+
+	private static void settle() {
 		if (TransactionSynchronizationManager
 			.unbindResourceIfPossible(PendingRefresh.class) instanceof PendingRefresh pending) {
 			pending.settled = true;

@@ -16,6 +16,11 @@ import org.jspecify.annotations.Nullable;
  */
 public interface SessionCache {
 
+	/** Returns whether the {@link RefreshChoice} of a lock applies to this cache. */
+	default boolean isOfEntities() {
+		return false;
+	}
+
 	/** Returns whether the session may have cached anything. This sends no statement. */
 	boolean holdsData(Object resource);
 
@@ -38,8 +43,17 @@ public interface SessionCache {
 		return null;
 	}
 
-	/** Receives what a refresh could not settle. */
+	/** Receives what a refresh has changed, and what it could not settle. */
 	interface Findings {
+
+		/**
+		 * Reports that the refresh has changed entities of one type.
+		 * @param parts what has changed, without any values
+		 */
+		void changed(String entity, Collection<String> parts);
+
+		/** Reports that a large cache has been refreshed very often. */
+		void costly(int entities, int refreshes);
 
 		/**
 		 * Reports that the cache may still be outdated.

@@ -6,9 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.log.WarnOnce;
@@ -28,7 +30,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * Makes a locked method see what the previous holder of its lock has written, although
  * the caller has read the same data before. It refreshes each {@link SessionCache} of the
  * thread. If that is not possible, or if the caller's transaction reads from a snapshot,
- * it warns once for each method and reason.
+ * it warns once for each method and reason. Each lock follows its own
+ * {@link RefreshChoice}, even within another lock.
  * <p>
  * A former holder can still commit until a transaction of the new holder has passed the
  * fence. The moment of the refresh therefore depends on the transaction:
@@ -53,6 +56,10 @@ public final class SessionCacheRefresher {
 
 	private final List<SessionCache> caches;
 
+	private final List<SessionCache> cachesWithoutEntities;
+
+	private final Function<LockName, RefreshChoice> choices;
+
 	private final @Nullable TransactionAttributeSource attributes;
 
 	private final SnapshotIsolation snapshots = new SnapshotIsolation();
@@ -60,6 +67,13 @@ public final class SessionCacheRefresher {
 	/** The innermost call of each thread that has cached data, but no transaction. */
 	@SuppressWarnings("ThreadLocalUsage") // Each application has its own calls
 	private final ThreadLocal<@Nullable CallFindings> outsideTransaction = new ThreadLocal<>();
+
+	/**
+	 * The same for the calls that leave entities alone. They are kept apart, so that they
+	 * do not hide an outer call that still waits for its refresh.
+	 */
+	@SuppressWarnings("ThreadLocalUsage")
+	private final ThreadLocal<@Nullable CallFindings> outsideTransactionWithoutEntities = new ThreadLocal<>();
 
 	/**
 	 * The transactional methods whose last call ended without a refresh. Their
@@ -70,12 +84,18 @@ public final class SessionCacheRefresher {
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 
+	/** Has its own limit, so that many lock names cannot silence the other warnings. */
+	private final WarnOnce warnOnceForLock = new WarnOnce(logger);
+
 	/**
 	 * Creates the guard for all threads.
 	 * @param attributes tells which methods are transactional, if the application has any
 	 */
-	public SessionCacheRefresher(List<SessionCache> caches, @Nullable TransactionAttributeSource attributes) {
+	public SessionCacheRefresher(List<SessionCache> caches, Function<LockName, RefreshChoice> choices,
+			@Nullable TransactionAttributeSource attributes) {
 		this.caches = caches;
+		this.cachesWithoutEntities = caches.stream().filter((cache) -> !cache.isOfEntities()).toList();
+		this.choices = choices;
 		this.attributes = attributes;
 	}
 
@@ -100,7 +120,16 @@ public final class SessionCacheRefresher {
 
 	/** Notes what would be refreshed for a lease, without refreshing anything. */
 	public EarlierReads earlierReads(Lease lease) {
-		return followsOtherHolders(lease, true) ? EarlierReads.ofThread(this.caches) : EarlierReads.NONE;
+		return (!TransactionSynchronizationManager.getResourceMap().isEmpty() && followsOtherHolders(lease, true))
+				? EarlierReads.ofThread(caches(this.choices.apply(lease.lock()))) : EarlierReads.NONE;
+	}
+
+	private List<SessionCache> caches(RefreshChoice choice) {
+		return (choice != RefreshChoice.OFF) ? this.caches : this.cachesWithoutEntities;
+	}
+
+	private ThreadLocal<@Nullable CallFindings> innermostCall(RefreshChoice choice) {
+		return (choice != RefreshChoice.OFF) ? this.outsideTransaction : this.outsideTransactionWithoutEntities;
 	}
 
 	private static boolean mayBeOutdated(boolean acquired, boolean includesRoles) {
@@ -110,7 +139,10 @@ public final class SessionCacheRefresher {
 
 	private AmbientTransaction.@Nullable Scope begin(Supplier<String> name, int propagation,
 			boolean mayFollowSnapshot) {
-		CallFindings call = new CallFindings(name, this.outsideTransaction.get(), this.warnOnce);
+		LockName lock = Lease.current().lock();
+		RefreshChoice choice = this.choices.apply(lock);
+		CallFindings call = new CallFindings(name, innermostCall(choice).get(), this.warnOnce,
+				new RefreshWarnings(lock, choice, this.warnOnceForLock));
 		if (!isInTransaction()) {
 			return outsideTransaction(call,
 					propagation == TransactionDefinition.PROPAGATION_REQUIRED
@@ -119,7 +151,7 @@ public final class SessionCacheRefresher {
 		}
 		if (propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW
 				|| propagation == TransactionDefinition.PROPAGATION_NOT_SUPPORTED) {
-			PendingRefresh.add();
+			PendingRefresh.add(choice);
 			// The sessions of other transaction managers are not suspended
 			return (propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW) ? awaitTransaction(call) : null;
 		}
@@ -144,7 +176,7 @@ public final class SessionCacheRefresher {
 	}
 
 	private void withinTransaction(CallFindings call, boolean mayFollowSnapshot) {
-		PendingRefresh.settle();
+		PendingRefresh.settle(call.choice());
 		if (mayFollowSnapshot) {
 			resources().forEach((key, resource) -> {
 				if (this.snapshots.isMongoTransaction(resource)) {
@@ -163,7 +195,7 @@ public final class SessionCacheRefresher {
 	private AmbientTransaction.@Nullable Scope outsideTransaction(CallFindings call, boolean beginsTransaction) {
 		boolean holdsData = false;
 		for (Map.Entry<Object, Object> resource : resources().entrySet()) {
-			for (SessionCache cache : this.caches) {
+			for (SessionCache cache : caches(call.choice())) {
 				holdsData |= cache.holdsData(resource.getValue());
 				Connection kept = cache.keptConnection(resource.getValue());
 				if (kept != null && this.snapshots.hasSnapshot(resource.getKey(), kept)) {
@@ -185,9 +217,9 @@ public final class SessionCacheRefresher {
 	}
 
 	private AmbientTransaction.Scope awaitTransaction(CallFindings call) {
-		this.outsideTransaction.set(call);
+		innermostCall(call.choice()).set(call);
 		return () -> {
-			this.outsideTransaction.set(call.outer());
+			innermostCall(call.choice()).set(call.outer());
 			if (!call.hasTriedRefresh()) {
 				this.unseen.add(call.name());
 			}
@@ -199,7 +231,11 @@ public final class SessionCacheRefresher {
 	 * Continues the work for the thread's call, whose transaction has passed the fence.
 	 */
 	public void transactionBegun(boolean readOnly) {
-		CallFindings call = this.outsideTransaction.get();
+		transactionBegun(this.outsideTransaction.get(), readOnly);
+		transactionBegun(this.outsideTransactionWithoutEntities.get(), readOnly);
+	}
+
+	private void transactionBegun(@Nullable CallFindings call, boolean readOnly) {
 		if (call == null || !isInTransaction()) {
 			return;
 		}
@@ -212,7 +248,7 @@ public final class SessionCacheRefresher {
 
 	private void refreshCaches(CallFindings call) {
 		for (Object resource : resources().values()) {
-			this.caches.forEach((cache) -> cache.refresh(resource, call));
+			caches(call.choice()).forEach((cache) -> cache.refresh(resource, call));
 		}
 	}
 

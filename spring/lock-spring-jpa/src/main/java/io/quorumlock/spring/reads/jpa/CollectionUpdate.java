@@ -159,6 +159,7 @@ final class CollectionUpdate {
 		EntityAttribute root = attribute.root();
 		this.refresh.refuseChange(root.type(), value(root), this.role.getRole(), this.key);
 		attribute.set(this.owner, this.entry, fresh);
+		this.refresh.applied().replaced(this.entry.getPersister(), attribute);
 		List<Element> original = this.elements.current();
 		int size = this.elements.size();
 		this.refresh.refuse(() -> value(attribute) == this.former || hasUnsavedChange(original, size),

@@ -65,6 +65,7 @@ record DeletedEntityRemover(RefreshContext refresh) {
 		own.forEach((each) -> CollectionUpdate.detach(this.refresh.session(), each));
 		context.removeEntityHolder(entry.getEntityKey());
 		context.removeEntry(entity);
+		this.refresh.applied().detached(type);
 		this.refresh.refuse(
 				() -> pending || changed.getAsBoolean() || own.stream().anyMatch(PersistentCollection::isDirty),
 				type.getEntityName(), entry.getId());

@@ -61,7 +61,9 @@ final class EntityUpdate {
 		if (outdated.stream().anyMatch(this::isFromOtherHolder)) {
 			this.refresh.refuseIfLate(this.loaded.key(), this.type.getEntityName());
 		}
-		checkSourceLater(outdated.stream().filter((each) -> !this.loaded.isLocator(each)).toList());
+		List<EntityAttribute> taken = outdated.stream().filter((each) -> !this.loaded.isLocator(each)).toList();
+		taken.forEach((each) -> this.refresh.applied().replaced(this.type, each));
+		checkSourceLater(taken);
 		if (this.rerun != null) {
 			this.loaded.row().keySet().stream().filter(this::needsReset).forEach(outdated::add);
 		}

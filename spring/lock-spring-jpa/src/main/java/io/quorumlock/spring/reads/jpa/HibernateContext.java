@@ -36,6 +36,12 @@ final class HibernateContext {
 	/** The most entities to compare. Each costs a row while the lock is held. */
 	static final int LIMIT = 1000;
 
+	/** The number of entities, with or without a version, that makes a session large. */
+	private static final int LARGE = 500;
+
+	/** The number of refreshes of one large session that causes a warning. */
+	private static final int OFTEN = 100;
+
 	private final SessionImplementor session;
 
 	private final PersistenceContext context;
@@ -118,6 +124,7 @@ final class HibernateContext {
 		boolean connected = keptConnection() != null;
 		RefreshContext refresh = new RefreshContext(this.session, rows, findings);
 		try {
+			reportCost(refresh);
 			refresh(refresh);
 		}
 		catch (LinkageError ex) {
@@ -134,6 +141,17 @@ final class HibernateContext {
 			if (!connected) {
 				// As after any query, the next transaction may need another connection
 				this.session.afterOperation(true);
+			}
+		}
+	}
+
+	private void reportCost(RefreshContext refresh) {
+		int entities = this.context.getNumberOfManagedEntities();
+		if (entities >= LARGE) {
+			int refreshes = refresh.history().countLargeRefresh();
+			// A single lock that follows the loop is not to blame
+			if (refreshes % OFTEN == 0) {
+				refresh.findings().costly(entities, refreshes);
 			}
 		}
 	}
@@ -205,6 +223,7 @@ final class HibernateContext {
 		updates.forEach(Runnable::run);
 		refresh.changes().keySet().forEach((key) -> refresh.refuseIfLate(key, key.getEntityName()));
 		new DeletedEntityRemover(refresh).detach();
+		refresh.applied().reportTo(refresh.findings());
 		changed.forEach(EntityUpdate::callBack);
 		skipped.report(all);
 	}

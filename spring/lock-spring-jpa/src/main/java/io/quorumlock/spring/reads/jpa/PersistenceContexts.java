@@ -72,6 +72,11 @@ public final class PersistenceContexts implements SessionCache {
 	}
 
 	@Override
+	public boolean isOfEntities() {
+		return true;
+	}
+
+	@Override
 	public boolean holdsData(Object resource) {
 		return ifLinked(() -> {
 			EntityManager manager = manager(resource);

@@ -36,16 +36,17 @@ import org.springframework.orm.ObjectOptimisticLockingFailureException;
  * @param outOfSight the entities that have rows which another transaction may see
  * @param rechecked the tables for which this refresh has asked the catalog again
  * @param sources the place in which this refresh has found the tables that have changed
+ * @param applied what this refresh has changed in the session
  */
 record RefreshContext(SessionImplementor session, SessionHistory history, FactoryHistory shared,
 		EntityColumnReader rows, SessionCache.Findings findings, Map<EntityKey, Part> changes, Set<EntityKey> hidden,
 		Set<EntityKey> outOfSight, Set<List<String>> rechecked, Map<List<String>, Place> sources,
-		PartialRefreshGuard guard) {
+		PartialRefreshGuard guard, AppliedChanges applied) {
 
 	RefreshContext(SessionImplementor session, EntityColumnReader rows, SessionCache.Findings findings) {
 		this(session, SessionHistory.of(session), FactoryHistory.of(session.getFactory()), rows, findings,
 				new HashMap<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashMap<>(),
-				SessionHistory.of(session).guardForNextRefresh());
+				SessionHistory.of(session).guardForNextRefresh(), new AppliedChanges());
 	}
 
 	PersistenceContext context() {

@@ -64,6 +64,8 @@ final class SessionHistory implements Serializable {
 
 	private transient @Nullable PostponedEntities postponed;
 
+	private transient int largeRefreshes;
+
 	private SessionHistory(SessionImplementor session) {
 		this.session = session;
 	}
@@ -96,6 +98,11 @@ final class SessionHistory implements Serializable {
 		}
 		this.guard.beginRefresh();
 		return this.guard;
+	}
+
+	/** Counts a refresh of many entities, and returns how many there have been. */
+	int countLargeRefresh() {
+		return ++this.largeRefreshes;
 	}
 
 	void clear() {

@@ -5,10 +5,10 @@
  *
  * <h2>The steps of a refresh</h2>
  * <p>
- * The refresh follows one rule: if nobody else writes, a program behaves with the lock as
- * it does without it. Hibernate's {@code Session.refresh} and every other reload break
- * that rule, because a session can differ from the database for reasons of its own.
- * {@code HibernateContext} therefore takes these steps:
+ * The refresh tries to take over only what others have written. Hibernate's
+ * {@code Session.refresh} and every other reload take over more, because a session can
+ * differ from the database for reasons of its own. {@code HibernateContext} therefore
+ * takes these steps:
  * <ol>
  * <li>{@code ReplicaCheck} rules out a source that can be older than the session, and
  * {@code EntityOrigins} the database or the schema of another tenant.
@@ -35,6 +35,10 @@
  * another database. {@code OverwriteCheck} compares a skipped entity with its row before
  * that entity is written.</li>
  * </ol>
+ * <p>
+ * Comparing rows cannot tell every such reason from the work of another holder. So each
+ * step that changes the session tells {@code AppliedChanges}, which leads to a warning
+ * until the application has chosen.
  *
  * <h2>When a step is unsure</h2>
  * <p>
