@@ -69,6 +69,8 @@ lock:
       max-hold: 2m
       min-hold: 1ms
       retain: 1ms
+      refresh-entities: true
+      transaction: defer
   policy:
     max-lease-time: 1m
     max-wait-time: 10s

@@ -23,6 +23,7 @@ import io.quorumlock.spring.transaction.NonJdbcFence;
 import io.quorumlock.spring.transaction.SpringTransaction;
 import io.quorumlock.spring.transaction.TransactionFence;
 import io.quorumlock.spring.transaction.TransactionListeners;
+import io.quorumlock.spring.transaction.WithinTransaction;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -66,7 +67,7 @@ class TransactionConfiguration {
 		int managers = BeanFactoryUtils.beanNamesForTypeIncludingAncestors(beans, TransactionManager.class, true,
 				false).length;
 		return new TransactionListeners(once(fence), reads, managers > 1,
-				() -> new LeaseWatcher.Settings(beans.getBean(LockProperties.class).transaction(),
+				() -> new LeaseWatcher.Settings(policy(beans.getBean(LockProperties.class), beans),
 						fence.getIfAvailable(), furtherFence.getIfAvailable(), beans.getBean(TimeSource.class)));
 	}
 
@@ -74,8 +75,20 @@ class TransactionConfiguration {
 	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence,
 			ObjectProvider<NonJdbcFence> furtherFence, TransactionListeners lockTransactionListeners,
 			BeanFactory beans) {
-		return new SpringTransaction(properties.transaction(), once(fence), once(furtherFence),
+		return new SpringTransaction(policy(properties, beans), once(fence), once(furtherFence),
 				lockTransactionListeners, beans);
+	}
+
+	private static Function<LockName, WithinTransaction> policy(LockProperties properties, BeanFactory beans) {
+		if (properties.locks().values().stream().allMatch((lock) -> lock.transaction() == null)) {
+			return (lock) -> properties.transaction();
+		}
+		Supplier<@Nullable LockSettings> provider = once(beans.getBeanProvider(LockSettings.class));
+		return (lock) -> {
+			LockSettings settings = provider.get();
+			return (settings != null && !lock.isRole()) ? settings.withinTransaction(lock.name())
+					: properties.transaction();
+		};
 	}
 
 	/**

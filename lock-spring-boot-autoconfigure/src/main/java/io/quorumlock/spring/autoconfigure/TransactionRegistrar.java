@@ -6,7 +6,6 @@ import java.util.function.Supplier;
 import io.quorumlock.LockManager;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.method.AnnotationLookup;
@@ -51,7 +50,7 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 
 	private TransactionalActionContext createActions() {
 		return new TransactionalActionContext(this.beans.getBean("lockTransaction", SpringTransaction.class),
-				this.beans.getBean(LockProperties.class).transaction(), listeners());
+				listeners());
 	}
 
 	@Override

@@ -217,9 +217,13 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 	 * @param refreshEntities Whether this lock refreshes the JPA entities that the caller
 	 * has read before it. Either value ends the warning that a refresh has changed an
 	 * entity. If not set, 'lock.refresh-entities' applies.
+	 * @param transaction What happens if this lock is taken within a running transaction.
+	 * Choose 'immediate' only if every use of this name commits its own transaction
+	 * inside the lock. If not set, 'lock.transaction' applies.
 	 */
 	public record Lock(@Nullable Duration leaseTime, @Nullable Duration waitTime, @Nullable Duration maxHold,
-			@Nullable Duration minHold, @Nullable Duration retain, @Nullable Boolean refreshEntities) {
+			@Nullable Duration minHold, @Nullable Duration retain, @Nullable Boolean refreshEntities,
+			@Nullable WithinTransaction transaction) {
 
 		/** Creates the settings. */
 		@ConstructorBinding
@@ -229,7 +233,7 @@ public record LockProperties(@DefaultValue("true") boolean enabled, @Nullable Li
 		/** Creates settings that consist only of durations. */
 		public Lock(@Nullable Duration leaseTime, @Nullable Duration waitTime, @Nullable Duration maxHold,
 				@Nullable Duration minHold, @Nullable Duration retain) {
-			this(leaseTime, waitTime, maxHold, minHold, retain, null);
+			this(leaseTime, waitTime, maxHold, minHold, retain, null, null);
 		}
 
 	}

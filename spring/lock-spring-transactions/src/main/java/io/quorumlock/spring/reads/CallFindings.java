@@ -185,6 +185,14 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	}
 
 	@Override
+	public void aborted() {
+		postpone();
+		if (TransactionSynchronizationManager.isSynchronizationActive()) {
+			PendingRefresh.add(choice());
+		}
+	}
+
+	@Override
 	public void postponeSome(Collection<?> all, Map<?, Boolean> skipped) {
 		this.catchingUp = false;
 		withOuterCalls().forEach((each) -> {

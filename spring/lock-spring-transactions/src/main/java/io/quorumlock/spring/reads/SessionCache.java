@@ -66,6 +66,12 @@ public interface SessionCache {
 		void postpone();
 
 		/**
+		 * Reports that the database has aborted the caller's transaction. If a savepoint
+		 * revives it, its next locked call refreshes the cache.
+		 */
+		void aborted();
+
+		/**
 		 * Leaves some items of a cache to the later transactions of the call.
 		 * @param all the items that were due
 		 * @param skipped those of them that have not been refreshed, each with whether a

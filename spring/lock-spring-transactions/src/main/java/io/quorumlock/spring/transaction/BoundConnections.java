@@ -84,13 +84,13 @@ final class BoundConnections {
 	}
 
 	/**
-	 * Returns whether the transaction on a database is known to be committing, or to only
+	 * Returns whether the transaction on a database is known to be ending, or to only
 	 * read.
 	 */
 	static boolean takesNoWrites(DataSource dataSource) {
 		OpenTransaction owner = outerOwnerOf(holder(dataSource));
-		return (owner != null && !owner.mayWrite())
-				|| TransactionPhases.isCommitting((transaction) -> isOf(transaction, dataSource));
+		return ((owner != null) ? !owner.mayWrite() : EndedTransaction.mayOwn(holder(dataSource)))
+				|| TransactionPhases.isEnding((transaction) -> isOf(transaction, dataSource));
 	}
 
 	/**

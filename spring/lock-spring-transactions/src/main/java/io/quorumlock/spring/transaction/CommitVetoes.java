@@ -37,12 +37,24 @@ final class CommitVetoes {
 	 * @param applies is asked just before the commit
 	 */
 	static void add(ConnectionHolder transaction, Throwable reason, BooleanSupplier applies) {
+		add(transaction, () -> {
+			if (applies.getAsBoolean()) {
+				ReflectionUtils.rethrowRuntimeException(reason);
+			}
+		});
+	}
+
+	/**
+	 * Runs a check, possibly twice, before a transaction of this thread commits. If the
+	 * check throws an exception, the commit fails.
+	 */
+	static void add(ConnectionHolder transaction, Runnable check) {
 		Map<ConnectionHolder, List<Veto>> vetoes = VETOES.get();
 		if (vetoes == null) {
 			vetoes = new WeakHashMap<>();
 			VETOES.set(vetoes);
 		}
-		Veto veto = new Veto(reason, applies);
+		Veto veto = new Veto(check);
 		vetoes.computeIfAbsent(transaction, (key) -> new ArrayList<>()).add(veto);
 		if (TransactionSynchronizationManager.isSynchronizationActive()) {
 			TransactionSynchronizationManager.registerSynchronization(veto);
@@ -53,7 +65,8 @@ final class CommitVetoes {
 	static void check(TransactionExecution transaction) {
 		Map<ConnectionHolder, List<Veto>> vetoes = VETOES.get();
 		if (vetoes != null && !transaction.isNested()) {
-			vetoes.getOrDefault(BoundConnections.holderOf(transaction), List.of()).forEach(Veto::check);
+			vetoes.getOrDefault(BoundConnections.holderOf(transaction), List.of())
+				.forEach((veto) -> veto.check().run());
 		}
 	}
 
@@ -68,17 +81,11 @@ final class CommitVetoes {
 		}
 	}
 
-	private record Veto(Throwable reason, BooleanSupplier applies) implements TransactionSynchronization {
-
-		void check() {
-			if (this.applies.getAsBoolean()) {
-				ReflectionUtils.rethrowRuntimeException(this.reason);
-			}
-		}
+	private record Veto(Runnable check) implements TransactionSynchronization {
 
 		@Override
 		public void beforeCommit(boolean readOnly) {
-			check();
+			this.check.run();
 		}
 
 	}

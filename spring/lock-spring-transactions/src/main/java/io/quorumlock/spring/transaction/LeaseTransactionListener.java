@@ -68,7 +68,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	public void beforeCommit(TransactionExecution transaction) {
 		LeaseScope.ensureAllHeld();
 		CommitVetoes.check(transaction);
-		TransactionPhases.committing(transaction);
+		TransactionPhases.ending(transaction);
 	}
 
 	@Override
@@ -78,6 +78,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 
 	@Override
 	public void beforeRollback(TransactionExecution transaction) {
+		TransactionPhases.ending(transaction);
 		TransactionFence found = fence(transaction);
 		if (found != null) {
 			found.keepRaised(transaction);

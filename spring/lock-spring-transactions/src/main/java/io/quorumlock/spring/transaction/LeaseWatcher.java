@@ -4,6 +4,7 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -50,7 +51,7 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 	LeaseWatcher(@Nullable SessionCacheRefresher reads, Supplier<Settings> settings) {
 		this.reads = reads;
 		this.settings = SingletonSupplier.of(settings);
-		this.warnings = new UnprotectedLeaseWarnings(() -> this.settings.get().policy());
+		this.warnings = new UnprotectedLeaseWarnings((lock) -> this.settings.get().policy().apply(lock));
 	}
 
 	/** Begins to watch a lease that this thread has just acquired. */
@@ -102,8 +103,8 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 		for (WatchedLease lease : watched()) {
 			if (lease.target().isHeld() && !isProtected(lease.target().lock())) {
 				Settings known = this.settings.get();
-				lease.committing(wouldEnter(lease, known.policy()) && known.isFenced().test(transaction),
-						known.ticker());
+				lease.committing(wouldEnter(lease, known.policy().apply(lease.target().lock()))
+						&& known.isFenced().test(transaction), known.ticker());
 			}
 		}
 	}
@@ -128,11 +129,12 @@ public final class LeaseWatcher implements TransactionExecutionListener {
 	 *
 	 * @param isFenced tells whether a transaction would be fenced under the annotation
 	 */
-	public record Settings(WithinTransaction policy, Predicate<TransactionExecution> isFenced, Ticker ticker) {
+	public record Settings(Function<LockName, WithinTransaction> policy, Predicate<TransactionExecution> isFenced,
+			Ticker ticker) {
 
 		/** Creates the settings for the fences that the application has. */
-		public Settings(WithinTransaction policy, @Nullable TransactionFence fence, @Nullable NonJdbcFence further,
-				Ticker ticker) {
+		public Settings(Function<LockName, WithinTransaction> policy, @Nullable TransactionFence fence,
+				@Nullable NonJdbcFence further, Ticker ticker) {
 			this(policy, (transaction) -> (fence != null && fence.covers(transaction))
 					|| (further != null && further.covers(transaction)), ticker);
 		}

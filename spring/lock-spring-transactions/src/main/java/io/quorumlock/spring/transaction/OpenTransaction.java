@@ -163,6 +163,10 @@ final class OpenTransaction implements TransactionSynchronization {
 
 	@Override
 	public void afterCompletion(int status) {
+		if (this.origin != null) {
+			// No listener hears in time of the rollback that follows a failed callback
+			TransactionPhases.ending(this.origin.status());
+		}
 		complete();
 	}
 

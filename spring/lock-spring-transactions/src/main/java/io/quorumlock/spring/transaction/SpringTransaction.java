@@ -12,6 +12,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.CombinedLease;
+import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LockedWork;
@@ -32,7 +33,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class SpringTransaction implements AmbientTransaction {
 
-	private final WithinTransaction policy;
+	private final Function<LockName, WithinTransaction> policy;
 
 	private final Supplier<@Nullable TransactionFence> fence;
 
@@ -49,7 +50,7 @@ public final class SpringTransaction implements AmbientTransaction {
 	private final JoinedTransactionFinder joined;
 
 	/** Creates the link to the transactions of all calling threads. */
-	public SpringTransaction(WithinTransaction policy, Supplier<@Nullable TransactionFence> fence,
+	public SpringTransaction(Function<LockName, WithinTransaction> policy, Supplier<@Nullable TransactionFence> fence,
 			Supplier<@Nullable NonJdbcFence> furtherFence, TransactionListeners listeners, BeanFactory beans) {
 		this.policy = policy;
 		this.fence = fence;
@@ -65,7 +66,7 @@ public final class SpringTransaction implements AmbientTransaction {
 		RollbackSynchronization rollback = RollbackSynchronization
 			.begin((work instanceof MethodCall method) ? method : null);
 		if (rollback == null) {
-			return call.run();
+			return EndedTransaction.isCurrent() ? EndedTransaction.around(call) : call.run();
 		}
 		Throwable failure = null;
 		try {
@@ -82,10 +83,11 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	@Override
 	public void check(LockName lock) {
-		if (this.policy == WithinTransaction.REFUSE && isActive()) {
+		if (isActive() && this.policy.apply(lock) == WithinTransaction.REFUSE) {
 			throw new IllegalStateException("Lock '" + lock + "' is taken within a transaction, whose snapshot may be "
 					+ "older than the lock. Take the lock before the transaction begins, or set "
-					+ "lock.transaction to DEFER, which keeps the lock until the transaction ends");
+					+ "lock.transaction to DEFER, which keeps the lock until the transaction ends" + (lock.isRole() ? ""
+							: ". If lock.locks." + lock.name() + ".transaction is set, change that instead"));
 		}
 	}
 
@@ -109,7 +111,7 @@ public final class SpringTransaction implements AmbientTransaction {
 			return null;
 		}
 		enter(lease);
-		if (this.policy == WithinTransaction.IMMEDIATE) {
+		if (isImmediate(lease.lease())) {
 			return null;
 		}
 		Kept kept = bound();
@@ -130,13 +132,13 @@ public final class SpringTransaction implements AmbientTransaction {
 		if (shared.lease() instanceof WatchedLease watched) {
 			watched.settle();
 		}
-		OpenTransaction outer = (this.policy != WithinTransaction.IMMEDIATE) ? this.joined.find(work, shared, acquired)
-				: null;
+		boolean immediate = isImmediate(shared.lease());
+		OpenTransaction outer = immediate ? null : this.joined.find(work, shared, acquired);
 		if (outer != null) {
 			shared.parts().forEach((part) -> keepIn(outer, part));
 		}
-		return (this.reads != null) ? this.reads.beforeWork(work, shared, acquired, isYoungerThanTransaction(shared))
-				: null;
+		return (this.reads != null)
+				? this.reads.beforeWork(work, shared, acquired, !immediate && isYoungerThanTransaction(shared)) : null;
 	}
 
 	/**
@@ -165,7 +167,7 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	@Override
 	public void enter(SharedLease lease) {
-		if (this.policy == WithinTransaction.IMMEDIATE) {
+		if (isImmediate(lease.lease())) {
 			return;
 		}
 		TransactionFence found = this.fence.get();
@@ -183,9 +185,14 @@ public final class SpringTransaction implements AmbientTransaction {
 
 	@Override
 	public void acquiredReactively(MethodCall call, Lease lease, Function<Class<?>, @Nullable Object> context) {
-		if (this.policy != WithinTransaction.IMMEDIATE) {
+		if (!isImmediate(lease)) {
 			this.reactive.check(call, lease, context);
 		}
+	}
+
+	/** Returns whether a lease leaves the caller's transaction alone. */
+	boolean isImmediate(Lease lease) {
+		return lease != LeaseScope.unlocked() && this.policy.apply(lease.lock()) == WithinTransaction.IMMEDIATE;
 	}
 
 	private @Nullable Kept bound() {

@@ -50,6 +50,8 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * {@link #join}.
  * <li>Behind a lazy proxy, {@link LazyConnectionFencing} postpones both until the first
  * statement.
+ * <li>A transaction that PostgreSQL has aborted cannot enter. A rollback to a savepoint
+ * can revive it, so it tries again before its commit.
  * </ul>
  * <p>
  * Read-only transactions do not enter. Neither do locks with several permits, whose
@@ -179,24 +181,24 @@ public final class TransactionFence {
 		if (!leases.isEmpty()) {
 			this.unfenced.checkNew(transaction);
 			fenced().filter((dataSource) -> BoundConnections.isOf(transaction, dataSource))
-				.forEach((dataSource) -> pass(leases, true, dataSource));
+				.forEach((dataSource) -> pass(leases, Moment.BEGIN, dataSource));
 		}
 	}
 
 	/**
 	 * Fences the running transactions of this thread with a lock that it has just taken.
-	 * Transactions that are read-only or already committing are skipped. So is a role,
+	 * Transactions that are read-only or already ending are skipped. So is a role,
 	 * because the leader's other transactions would have to wait for these transactions.
 	 * A reader is skipped for the same reason, with a warning.
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease) {
-		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || TransactionPhases.isCommitting()) {
+		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || TransactionPhases.isEnding()) {
 			return;
 		}
 		// The callback of a commit would wait for its own outer transaction, which keeps
 		// later holders out anyway
-		if (!(TransactionPhases.isCommitting((any) -> true) && this.fenced.containsEarlier(lease))) {
+		if (!(TransactionPhases.isEnding((any) -> true) && this.fenced.containsEarlier(lease))) {
 			join(lease, fenced().filter((dataSource) -> !BoundConnections.takesNoWrites(dataSource)));
 		}
 	}
@@ -216,7 +218,7 @@ public final class TransactionFence {
 		}
 		this.unfenced.checkRunning();
 		if (!FenceTokenSelector.isReader(lease)) {
-			dataSources.forEach((dataSource) -> pass(List.of(lease), false, dataSource));
+			dataSources.forEach((dataSource) -> pass(List.of(lease), Moment.LOCK, dataSource));
 		}
 		else if (dataSources.findAny().isPresent()) {
 			this.lateReaders.warn(lease);
@@ -260,11 +262,11 @@ public final class TransactionFence {
 	}
 
 	/** Enters the fence tables of one database with the given leases. */
-	private void pass(List<Lease> leases, boolean isNew, DataSource dataSource) {
+	private void pass(List<Lease> leases, Moment moment, DataSource dataSource) {
 		ConnectionHolder holder = BoundConnections.holder(dataSource);
 		Connection connection = DataSourceUtils.getConnection(dataSource);
 		Transaction transaction = new Transaction(dataSource, this.databases.beanOf(dataSource), holder, connection,
-				isNew);
+				moment);
 		try {
 			LazyConnectionFencing.beforeFirstStatement(dataSource, connection, () -> {
 				List<Lease> entering = leases.stream()
@@ -309,6 +311,12 @@ public final class TransactionFence {
 			return true;
 		}
 		catch (SQLException ex) {
+			if (!transaction.isNew() && FenceCheck.isAborted(ex)) {
+				if (transaction.moment() == Moment.LOCK) {
+					CommitVetoes.add(holder, () -> pass(leases, Moment.COMMIT, dataSource));
+				}
+				return true;
+			}
 			if (this.databases.mayGoUnfenced(dataSource, transaction.connection(), ex)) {
 				return true;
 			}
@@ -386,8 +394,9 @@ public final class TransactionFence {
 			return new ConcurrencyFailureException("MariaDB has rolled back a transaction under lock '" + lease.lock()
 					+ "', because another holder has used the lock since the transaction took its snapshot "
 					+ "('innodb_snapshot_isolation'). Repeat the whole transaction. To avoid this failure, take the "
-					+ "lock before the transaction begins, or give the transaction the isolation level READ COMMITTED",
-					failure);
+					+ "lock before the transaction begins, or give the transaction the isolation level READ COMMITTED. "
+					+ "If every use of this lock commits its own transaction inside the lock, you can also set "
+					+ "'lock.locks." + lease.lock().name() + ".transaction' to immediate", failure);
 		}
 		String task = "Fencing a transaction under lock '" + lease.lock() + "'";
 		DataAccessException translated = TRANSLATOR.translate(task, null, failure);
@@ -407,9 +416,27 @@ public final class TransactionFence {
 
 	}
 
-	/** A transaction on one database, which is new if it has done nothing yet. */
+	/** When a transaction enters. */
+	private enum Moment {
+
+		/** It has just begun, and has done nothing yet. */
+		BEGIN,
+
+		/** A lock has been taken within it. */
+		LOCK,
+
+		/** It is about to commit. If it is still aborted, the commit stores nothing. */
+		COMMIT
+
+	}
+
+	/** A transaction on one database. */
 	private record Transaction(DataSource dataSource, DataSource bean, ConnectionHolder holder, Connection connection,
-			boolean isNew) {
+			Moment moment) {
+
+		boolean isNew() {
+			return this.moment == Moment.BEGIN;
+		}
 
 		/**
 		 * Lets the commit fail if a failure may have ended the transaction. Otherwise, a

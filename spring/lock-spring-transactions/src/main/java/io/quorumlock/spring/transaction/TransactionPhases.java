@@ -11,9 +11,10 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 
 /**
- * Knows which transactions of a thread are committing. Work that starts in the callbacks
- * of a commit does not become a part of that transaction, although Spring still shows it
- * as active. Such a callback may begin another transaction, which is an ordinary one.
+ * Knows which transactions of a thread are ending, with a commit or a rollback. Work that
+ * starts in their callbacks does not become a part of them, although Spring still shows
+ * them as active. Such a callback may begin another transaction, which is an ordinary
+ * one.
  * <p>
  * It also knows whether a transaction is older than a lease, which another thread may
  * have acquired.
@@ -45,10 +46,10 @@ final class TransactionPhases {
 		}
 	}
 
-	static void committing(TransactionExecution transaction) {
+	static void ending(TransactionExecution transaction) {
 		Phase phase = find(transaction);
 		if (phase != null) {
-			phase.committing = true;
+			phase.ending = true;
 		}
 	}
 
@@ -66,16 +67,16 @@ final class TransactionPhases {
 		return INNERMOST.get() != null;
 	}
 
-	/** Returns whether the innermost transaction of this thread is committing. */
-	static boolean isCommitting() {
+	/** Returns whether the innermost transaction of this thread is ending. */
+	static boolean isEnding() {
 		Phase innermost = INNERMOST.get();
-		return innermost != null && innermost.committing;
+		return innermost != null && innermost.ending;
 	}
 
-	/** Returns whether any committing transaction of this thread passes a test. */
-	static boolean isCommitting(Predicate<TransactionExecution> test) {
+	/** Returns whether any ending transaction of this thread passes a test. */
+	static boolean isEnding(Predicate<TransactionExecution> test) {
 		return Stream.iterate(INNERMOST.get(), Objects::nonNull, (phase) -> phase.outer)
-			.anyMatch((phase) -> phase.committing && test.test(phase.transaction));
+			.anyMatch((phase) -> phase.ending && test.test(phase.transaction));
 	}
 
 	/**
@@ -121,7 +122,7 @@ final class TransactionPhases {
 
 		private final @Nullable Phase outer;
 
-		private boolean committing;
+		private boolean ending;
 
 		Phase(TransactionExecution transaction, long earlierLeases, @Nullable Phase outer) {
 			this.transaction = transaction;

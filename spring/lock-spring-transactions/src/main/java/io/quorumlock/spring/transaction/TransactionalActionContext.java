@@ -35,18 +35,14 @@ public final class TransactionalActionContext implements ActionContext {
 
 	private final SpringTransaction transaction;
 
-	private final WithinTransaction policy;
-
 	private final @Nullable SessionCacheRefresher reads;
 
 	private final LeaseWatcher watcher;
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 
-	public TransactionalActionContext(SpringTransaction transaction, WithinTransaction policy,
-			TransactionListeners listeners) {
+	public TransactionalActionContext(SpringTransaction transaction, TransactionListeners listeners) {
 		this.transaction = transaction;
-		this.policy = policy;
 		this.reads = listeners.reads();
 		this.watcher = listeners.watcher();
 	}
@@ -88,7 +84,7 @@ public final class TransactionalActionContext implements ActionContext {
 	}
 
 	private boolean commitsLater() {
-		return this.policy != WithinTransaction.IMMEDIATE && !OpenTransactions.writing().isEmpty();
+		return !this.transaction.isImmediate(Lease.current()) && !OpenTransactions.writing().isEmpty();
 	}
 
 	private void warn(String caller) {

@@ -2,7 +2,7 @@ package io.quorumlock.spring.transaction;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import io.quorumlock.LockName;
@@ -38,15 +38,15 @@ final class UnprotectedLeaseWarnings {
 
 	private final WarnOnce commitOnce = new WarnOnce(commits);
 
-	private final Supplier<WithinTransaction> policy;
+	private final Function<LockName, WithinTransaction> policy;
 
-	UnprotectedLeaseWarnings(Supplier<WithinTransaction> policy) {
+	UnprotectedLeaseWarnings(Function<LockName, WithinTransaction> policy) {
 		this.policy = policy;
 	}
 
 	/** Reports a release that comes before the commit of a transaction. */
 	void releasedBeforeCommit(LockName lock) {
-		if (!releases.isWarnEnabled() || this.policy.get() == WithinTransaction.IMMEDIATE || isOfIntegration(1)) {
+		if (!releases.isWarnEnabled() || this.policy.apply(lock) == WithinTransaction.IMMEDIATE || isOfIntegration(1)) {
 			return;
 		}
 		String place = place(lock);

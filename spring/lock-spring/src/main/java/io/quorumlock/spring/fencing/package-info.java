@@ -31,6 +31,13 @@
  * If fencing fails in a running transaction, that transaction usually cannot commit. On
  * PostgreSQL, you can go on after a rollback to a savepoint of your own, unless the wait
  * for a former holder has timed out.
+ * <p>
+ * If PostgreSQL has already aborted the caller's transaction, as after a duplicate key, a
+ * locked call still runs, and its {@code REQUIRES_NEW} transaction is fenced. If you
+ * revive the caller's transaction with a savepoint, it is fenced before its commit. An
+ * exception is a lock with which the caller's transaction was fenced before it was
+ * aborted: the new transaction relies on the caller's row lock, which PostgreSQL may have
+ * released.
  *
  * <h2>Waiting for a former holder</h2>
  * <p>

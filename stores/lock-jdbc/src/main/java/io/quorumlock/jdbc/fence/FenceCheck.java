@@ -68,6 +68,14 @@ public final class FenceCheck {
 		this.wantsSavepoint = first && this.dialect == Dialect.POSTGRESQL && !connection.getAutoCommit();
 	}
 
+	/**
+	 * Returns whether PostgreSQL has refused a statement because an earlier statement of
+	 * the transaction has failed.
+	 */
+	public static boolean isAborted(SQLException failure) {
+		return "25P02".equals(failure.getSQLState());
+	}
+
 	/** Returns a finder, which another thread may use while this transaction waits. */
 	public FenceBlockerFinder blockerFinder() throws SQLException {
 		return new FenceBlockerFinder(this.fence, this.connection, this.dialect);
@@ -136,7 +144,11 @@ public final class FenceCheck {
 		}
 		catch (SQLException ex) {
 			try {
-				backToSavepoint();
+				// An aborted transaction has set no savepoint, but may have an older one
+				// of the same name
+				if (!isAborted(ex)) {
+					backToSavepoint();
+				}
 			}
 			catch (SQLException also) {
 				ex.addSuppressed(also);

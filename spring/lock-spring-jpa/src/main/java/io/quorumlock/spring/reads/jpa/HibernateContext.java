@@ -12,6 +12,7 @@ import io.quorumlock.spring.reads.SessionCache;
 import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
 import jakarta.persistence.EntityManager;
 import org.hibernate.Hibernate;
+import org.hibernate.JDBCException;
 import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
@@ -131,6 +132,11 @@ final class HibernateContext {
 			refresh.guard().fail(ex);
 		}
 		catch (RuntimeException ex) {
+			if (wasAborted(ex)) {
+				// The locked code may begin a transaction of its own
+				findings.aborted();
+				return;
+			}
 			// As after any failed read, this marks the transaction for rollback
 			RuntimeException converted = this.session.getExceptionConverter().convert(ex);
 			RuntimeException translated = EntityManagerFactoryUtils.convertJpaAccessExceptionIfPossible(converted);
@@ -143,6 +149,11 @@ final class HibernateContext {
 				this.session.afterOperation(true);
 			}
 		}
+	}
+
+	/** Returns whether PostgreSQL had aborted the transaction before the refresh. */
+	private static boolean wasAborted(RuntimeException failure) {
+		return failure instanceof JDBCException jdbc && "25P02".equals(jdbc.getSQLState());
 	}
 
 	private void reportCost(RefreshContext refresh) {

@@ -40,8 +40,8 @@ public interface AmbientTransaction {
 
 	/**
 	 * Checks that a lock may be acquired here.
-	 * @throws IllegalStateException if a transaction is active and
-	 * {@code lock.transaction} is {@code refuse}
+	 * @throws IllegalStateException if a transaction is active and the setting
+	 * {@code transaction} of the lock is {@code refuse}
 	 */
 	void check(LockName lock);
 
