@@ -5,6 +5,7 @@ import java.util.List;
 import io.quorumlock.sample.control.NodeAction;
 import io.quorumlock.sample.control.ProcessState;
 import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.UnsupportedPlatformException;
 
 /**
  * A Redis server.
@@ -19,6 +20,10 @@ final class RedisNode extends Node {
 		super(name, List.of(NodeAction.STOP, NodeAction.PAUSE, NodeAction.RESUME, NodeAction.RESTART, NodeAction.WIPE));
 		try {
 			this.server = RedisServer.startOn(port);
+		}
+		catch (UnsupportedPlatformException ex) {
+			// Another port would not help
+			throw ex;
 		}
 		catch (IllegalStateException ex) {
 			throw new LaunchException("Redis did not start on port %d, see property '%s': %s".formatted(port,

@@ -5,7 +5,9 @@ import java.util.stream.Collectors;
 
 import io.quorumlock.sample.Console;
 import io.quorumlock.sample.launcher.LauncherSettings.Store;
+import io.quorumlock.testkit.Platform;
 import io.quorumlock.testkit.RedisBinary;
+import io.quorumlock.testkit.UnsupportedPlatformException;
 
 /**
  * Starts the store, a database and three instances of the order service. It shows what
@@ -22,12 +24,22 @@ public final class SampleLauncher {
 	 */
 	public static void main(String[] args) {
 		try {
-			Console.print(run(LauncherSettings.of(args)));
+			Console.print(runIfSupported(LauncherSettings.of(args)));
 		}
 		catch (LaunchException ex) {
 			Console.print(String.valueOf(ex.getMessage()));
 		}
 		System.exit(1);
+	}
+
+	private static String runIfSupported(LauncherSettings settings) {
+		try {
+			Platform.requireProcesses();
+			return run(settings);
+		}
+		catch (UnsupportedPlatformException ex) {
+			return PlatformAdvice.forThisMachine().line(settings.store(), String.valueOf(ex.getMessage()));
+		}
 	}
 
 	private static String run(LauncherSettings settings) {

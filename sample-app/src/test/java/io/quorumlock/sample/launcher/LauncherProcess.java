@@ -19,7 +19,12 @@ public final class LauncherProcess implements AutoCloseable {
 	private final List<String> read = new ArrayList<>();
 
 	public LauncherProcess(Path directory, String... args) {
+		this(directory, List.of(), args);
+	}
+
+	LauncherProcess(Path directory, List<String> jvmOptions, String... args) {
 		List<String> options = new ArrayList<>(ChildJvm.QUICK);
+		options.addAll(jvmOptions);
 		options.add("-Djava.io.tmpdir=" + directory);
 		ProcessBuilder command = ChildJvm.command(SampleLauncher.class, options).redirectErrorStream(true);
 		command.command().addAll(List.of(args));

@@ -13,6 +13,8 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -82,6 +84,26 @@ class SampleLauncherTests {
 						"--sample.http-port=" + busy.getLocalPort())) {
 			launcher.awaitLine((line) -> line.contains("Port " + busy.getLocalPort() + ", wanted for HTTP, is in use"));
 			launcher.awaitLine((line) -> line.contains("--sample.http-port="));
+			assertThat(launcher.exitCode()).isEqualTo(1);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "redis", "postgresql", "mongodb" })
+	void platformWithoutSignalsIsReportedInOneLine(String store) {
+		try (LauncherProcess launcher = new LauncherProcess(this.directory,
+				List.of("-Dos.name=Windows 11", "-Dtests.processes=false"), "--sample.store=" + store, this.redisPort,
+				this.httpPort)) {
+			assertThat(launcher.allLines()).singleElement().asString().contains("wsl --install");
+			assertThat(launcher.exitCode()).isEqualTo(1);
+		}
+	}
+
+	@Test
+	void platformWithoutRedisIsReportedInOneLine() {
+		try (LauncherProcess launcher = new LauncherProcess(this.directory,
+				List.of("-Dos.name=FreeBSD", "-Dtests.installed=false"), this.redisPort, this.httpPort)) {
+			assertThat(launcher.allLines()).singleElement().asString().startsWith("The bundled Redis does not run");
 			assertThat(launcher.exitCode()).isEqualTo(1);
 		}
 	}
