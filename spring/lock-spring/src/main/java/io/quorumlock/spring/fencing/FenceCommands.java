@@ -34,8 +34,12 @@ final class FenceCommands extends DefaultScriptExecutor<String> {
 	}
 
 	<T> @Nullable T run(RedisScript<T> script, List<String> keys, Object... arguments) {
-		// The template may have a script executor of its own, which other threads can use
-		return Waits.isOnCommonPool() ? execute(script, keys, arguments) : this.redis.execute(script, keys, arguments);
+		return usesTemplate() ? this.redis.execute(script, keys, arguments) : execute(script, keys, arguments);
+	}
+
+	/** A subclass may change the keys, so it has to see the commands of every thread. */
+	private boolean usesTemplate() {
+		return !Waits.isOnCommonPool() || this.redis.getClass() != StringRedisTemplate.class;
 	}
 
 	@Override
@@ -45,16 +49,28 @@ final class FenceCommands extends DefaultScriptExecutor<String> {
 	}
 
 	void addToIndex(String member, double score) {
+		if (usesTemplate()) {
+			this.redis.opsForZSet().add(this.index, member, score);
+			return;
+		}
 		byte[] raw = members().serialize(member);
 		onIndex((commands, key) -> commands.zAdd(key, score, raw));
 	}
 
 	void removeFromIndex(String member) {
+		if (usesTemplate()) {
+			this.redis.opsForZSet().remove(this.index, member);
+			return;
+		}
 		byte[] raw = members().serialize(member);
 		onIndex((commands, key) -> commands.zRem(key, raw));
 	}
 
 	List<String> firstOfIndex(int count, double maxScore) {
+		if (usesTemplate()) {
+			Set<String> members = this.redis.opsForZSet().rangeByScore(this.index, 0, maxScore, 0, count);
+			return List.copyOf(Objects.requireNonNull(members));
+		}
 		Set<byte[]> found = onIndex((commands, key) -> commands.zRangeByScore(key, 0, maxScore, 0, count));
 		return Objects.requireNonNull(found)
 			.stream()

@@ -36,6 +36,10 @@ import org.springframework.data.redis.core.script.RedisScript;
  * short of memory may evict keys that have one. Instead, the sorted set
  * {@code lock:fences} lists these keys. Whenever this class creates such a key, it
  * removes a few keys whose token has not changed for a week. Thread-safe.
+ * <p>
+ * On the common {@code ForkJoinPool}, Lettuce runs other tasks while it waits. To prevent
+ * that, this class bypasses the template's {@code ScriptExecutor} there. A subclass of
+ * {@link StringRedisTemplate} is never bypassed, and does not have that protection.
  */
 public final class FencedRedis {
 

@@ -1,5 +1,9 @@
 package io.quorumlock.spring.fencing;
 
+import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.FutureTask;
+
 import io.quorumlock.FencingToken;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.RedisServer;
@@ -8,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.script.RedisScript;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,6 +66,35 @@ class FencedRedisCleanupTests {
 		this.server.execute("ACL SETUSER default +zadd +zrangebyscore +zrem +del");
 		this.fenced.raise("c", TOKEN);
 		assertThat(this.redis.hasKey("{old}:fence")).isFalse();
+	}
+
+	@Test
+	void subclassOfTheTemplateChoosesTheKeysOnTheCommonPoolToo() throws Exception {
+		FencedRedis prefixed = new FencedRedis(new StringRedisTemplate(this.connections) {
+
+			@Override
+			public <T> T execute(RedisScript<T> script, List<String> keys, Object... arguments) {
+				return super.execute(script, keys.stream().map("acme:"::concat).toList(), arguments);
+			}
+
+		});
+		replaceOldTokenOnTheCommonPool(prefixed);
+		assertThat(this.redis.keys("*:fence")).containsExactly("acme:{new}:fence");
+	}
+
+	@Test
+	void oldTokenIsRemovedOnTheCommonPool() throws Exception {
+		replaceOldTokenOnTheCommonPool(this.fenced);
+		assertThat(this.redis.keys("*:fence")).containsExactly("{new}:fence");
+		assertThat(this.redis.opsForZSet().range(INDEX, 0, -1)).containsExactly("8 {new}:fence");
+	}
+
+	private void replaceOldTokenOnTheCommonPool(FencedRedis target) throws Exception {
+		target.raise("old", TOKEN);
+		this.redis.opsForZSet().add(INDEX, "8 {old}:fence", 1);
+		FutureTask<Boolean> raised = new FutureTask<>(() -> target.raise("new", TOKEN));
+		ForkJoinPool.commonPool().execute(raised);
+		assertThat(raised.get()).isTrue();
 	}
 
 	private static LettuceConnectionFactory started(RedisServer server) {
