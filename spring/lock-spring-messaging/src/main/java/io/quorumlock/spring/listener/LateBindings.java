@@ -2,12 +2,12 @@ package io.quorumlock.spring.listener;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.spring.method.LeasedMethod;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,24 +21,20 @@ final class LateBindings {
 
 	private static final Logger logger = LoggerFactory.getLogger(LateBindings.class);
 
-	/** The methods of the bindings that were neither made in time nor added, by name. */
+	/** The methods of the bindings that may be late and were not added, by name. */
 	private final Map<String, LeasedMethod> missing = new ConcurrentHashMap<>();
 
 	/** The roles of the bindings that were missing when the application became ready. */
 	private final Map<String, String> roles = new ConcurrentHashMap<>();
 
-	private volatile @Nullable Thread startingThread;
+	private final Predicate<String> hasPlaceholder;
 
-	void expect(String binding, LeasedMethod method) {
-		this.startingThread = Thread.currentThread();
-		this.missing.put(binding, method);
+	LateBindings(Predicate<String> hasPlaceholder) {
+		this.hasPlaceholder = hasPlaceholder;
 	}
 
-	/** Notes a binding that has been made. The scheduler's threads make the late ones. */
-	void created(String binding) {
-		if (Thread.currentThread() == this.startingThread) {
-			this.missing.remove(binding);
-		}
+	void expect(String binding, LeasedMethod method) {
+		this.missing.put(binding, method);
 	}
 
 	void added(String binding) {
@@ -51,6 +47,7 @@ final class LateBindings {
 
 	/** Warns of the bindings that are missing when the application is ready. */
 	void report(LeaderInspection inspection) {
+		this.missing.keySet().removeIf(this.hasPlaceholder.negate());
 		this.missing.forEach((binding, method) -> {
 			String role = inspection.roleOf(method.type(), method.method());
 			this.roles.put(binding, role);

@@ -21,8 +21,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationEvent;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.Lifecycle;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
@@ -42,15 +40,15 @@ final class StreamBindings {
 
 	static final String CONSUMER = "org.springframework.cloud.stream.binder.ConsumerProperties";
 
-	private static final String PLACEHOLDER = "org.springframework.cloud.stream.binding.BindingService$LateBinding";
+	static final String SERVICE = "org.springframework.cloud.stream.binding.BindingService";
 
-	private static final String CREATED = "org.springframework.cloud.stream.binder.BindingCreatedEvent";
+	private static final String PLACEHOLDER = SERVICE + "$LateBinding";
 
 	private static final Logger logger = LoggerFactory.getLogger(StreamBindings.class);
 
 	private final Set<String> heldBack = ConcurrentHashMap.newKeySet();
 
-	private final LateBindings late = new LateBindings();
+	private final LateBindings late = new LateBindings(this::hasPlaceholder);
 
 	private final ApplicationContext context;
 
@@ -114,11 +112,9 @@ final class StreamBindings {
 	 * Notes the input bindings of {@code @LeaderOnly} functions that wait to be added.
 	 */
 	void expectBindings(AnnotatedBeans beans) {
-		if (!ClassUtils.isPresent(BINDING, this.context.getClassLoader())
-				|| !(this.context instanceof ConfigurableApplicationContext application)) {
+		if (!ClassUtils.isPresent(BINDING, this.context.getClassLoader())) {
 			return;
 		}
-		application.addApplicationListener(this::onEvent);
 		try {
 			for (Object function : functions()) {
 				List<LeasedMethod> methods = Stream.of(beansOf(function))
@@ -146,15 +142,20 @@ final class StreamBindings {
 		}
 	}
 
-	private void onEvent(ApplicationEvent event) {
+	private boolean hasPlaceholder(String binding) {
 		try {
-			if (event.getClass().getName().equals(CREATED)) {
-				this.late.created(nameOf(event.getSource()));
-			}
+			Object service = this.context.getBean(type(SERVICE));
+			return call(SERVICE, service, "getConsumerBindings", binding) instanceof Collection<?> made
+					&& made.stream().anyMatch(StreamBindings::isPlaceholder);
 		}
-		catch (ReflectiveOperationException | RuntimeException ex) {
-			logger.debug("Cannot read the binding of {}", event, ex);
+		catch (ReflectiveOperationException | RuntimeException | LinkageError ex) {
+			logger.debug("Cannot find out whether the binding '{}' is late", binding, ex);
+			return false;
 		}
+	}
+
+	private static boolean isPlaceholder(Object binding) {
+		return binding.getClass().getName().equals(PLACEHOLDER);
 	}
 
 	/**
@@ -170,7 +171,7 @@ final class StreamBindings {
 			if (this.heldBack.contains(binding)) {
 				return false;
 			}
-			if (container.getClass().getName().equals(PLACEHOLDER)) {
+			if (isPlaceholder(container)) {
 				// If it is not reported as late, it is reported as stopped
 				return !this.late.isMissing(binding);
 			}

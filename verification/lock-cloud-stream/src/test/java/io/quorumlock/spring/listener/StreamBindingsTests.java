@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -46,6 +47,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.EventListener;
+import org.springframework.context.event.SimpleApplicationEventMulticaster;
 import org.springframework.context.support.GenericApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -150,9 +152,10 @@ class StreamBindingsTests {
 			.withStackTraceContaining("The broker is down");
 	}
 
-	@Test
-	void bindingThatTheApplicationLeavesStoppedIsNotLate() {
-		ConfigurableApplicationContext leader = start(Orders.class, Object.class);
+	@ParameterizedTest
+	@ValueSource(classes = { Object.class, EventsOnOtherThreads.class })
+	void bindingThatTheApplicationLeavesStoppedIsNotLate(Class<?> other) {
+		ConfigurableApplicationContext leader = start(Orders.class, other);
 		awaitRole(leader);
 		assertThat(health(leader).getStatus()).isEqualTo(Status.UP);
 	}
@@ -270,6 +273,18 @@ class StreamBindingsTests {
 		@Override
 		public void run(ApplicationArguments arguments) {
 			this.bindings.queryState(NAME).forEach((binding) -> this.leader.add("orders", binding));
+		}
+
+	}
+
+	static class EventsOnOtherThreads {
+
+		@Bean
+		static SimpleApplicationEventMulticaster applicationEventMulticaster() {
+			SimpleApplicationEventMulticaster events = new SimpleApplicationEventMulticaster();
+			events.setTaskExecutor(
+					(listener) -> CompletableFuture.runAsync(listener, (task) -> new Thread(task).start()).join());
+			return events;
 		}
 
 	}
