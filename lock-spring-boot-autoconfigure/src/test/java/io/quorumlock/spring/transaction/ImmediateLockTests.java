@@ -79,10 +79,14 @@ class ImmediateLockTests {
 	@Test
 	void settingOfALockWinsAndLeavesOtherLocksAlone() {
 		this.shop = new CallerApplication(Manager.JDBC, "jdbc:h2:mem:immediate", "--lock.transaction=refuse", IMMEDIATE,
-				"--lock.locks.giftcards.transaction=DEFER", "--lock.locks.orders.wait-time=1m");
+				"--lock.locks.giftcards.transaction=DEFER", "--lock.locks.orders.wait-time=1m",
+				"--lock.locks[shop.carts].transaction=defer");
 		inTransaction(() -> {
 			assertThat(isKept("stock")).isFalse();
 			assertThat(isKept("gift-cards")).as("spelled as in an environment variable").isTrue();
+			assertThat(isKept("shop.carts")).isTrue();
+			assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> isKept("shop.items"))
+				.withMessageContaining("lock.locks[shop.items].transaction");
 			for (String name : List.of("orders", "other")) {
 				assertThatExceptionOfType(IllegalStateException.class).isThrownBy(() -> isKept(name))
 					.withMessageContaining("lock.locks." + name + ".transaction");

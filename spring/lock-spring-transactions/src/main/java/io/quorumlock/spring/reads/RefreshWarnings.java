@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.quorumlock.LockName;
 import io.quorumlock.log.WarnOnce;
+import io.quorumlock.spring.method.DeclaredNames;
 
 /**
  * Tells the application what the refresh of one lock has changed, and what it costs. The
@@ -37,11 +38,7 @@ record RefreshWarnings(LockName lock, RefreshChoice choice, WarnOnce warnOnce) {
 	}
 
 	private String property() {
-		if (this.lock.isRole()) {
-			return "lock.refresh-entities";
-		}
-		String name = this.lock.name();
-		return "lock.locks" + (name.matches("[A-Za-z0-9-]+") ? "." + name : "[" + name + "]") + ".refresh-entities";
+		return DeclaredNames.propertyOf(this.lock, "refresh-entities");
 	}
 
 }

@@ -14,6 +14,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.internal.CombinedLease;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
+import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
@@ -86,8 +87,9 @@ public final class SpringTransaction implements AmbientTransaction {
 		if (isActive() && this.policy.apply(lock) == WithinTransaction.REFUSE) {
 			throw new IllegalStateException("Lock '" + lock + "' is taken within a transaction, whose snapshot may be "
 					+ "older than the lock. Take the lock before the transaction begins, or set "
-					+ "lock.transaction to DEFER, which keeps the lock until the transaction ends" + (lock.isRole() ? ""
-							: ". If lock.locks." + lock.name() + ".transaction is set, change that instead"));
+					+ "lock.transaction to DEFER, which keeps the lock until the transaction ends"
+					+ (lock.isRole() ? "" : ". If " + DeclaredNames.propertyOf(lock, "transaction")
+							+ " is set, change that instead"));
 		}
 	}
 

@@ -26,6 +26,7 @@ import io.quorumlock.jdbc.fence.FenceTable;
 import io.quorumlock.jdbc.fence.SharedToken;
 import io.quorumlock.jdbc.fence.UnreachableFenceException;
 import io.quorumlock.quorum.lease.QuorumLease;
+import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -395,8 +396,8 @@ public final class TransactionFence {
 					+ "', because another holder has used the lock since the transaction took its snapshot "
 					+ "('innodb_snapshot_isolation'). Repeat the whole transaction. To avoid this failure, take the "
 					+ "lock before the transaction begins, or give the transaction the isolation level READ COMMITTED. "
-					+ "If every use of this lock commits its own transaction inside the lock, you can also set "
-					+ "'lock.locks." + lease.lock().name() + ".transaction' to immediate", failure);
+					+ "If every use of this lock commits its own transaction inside the lock, you can also set '"
+					+ DeclaredNames.propertyOf(lease.lock(), "transaction") + "' to immediate", failure);
 		}
 		String task = "Fencing a transaction under lock '" + lease.lock() + "'";
 		DataAccessException translated = TRANSLATOR.translate(task, null, failure);

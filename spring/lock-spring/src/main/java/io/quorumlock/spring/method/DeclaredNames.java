@@ -9,6 +9,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.quorumlock.LockName;
+
 /**
  * The names of locks or roles that annotations and properties declare. This class matches
  * each name to the key under which its properties are set.
@@ -33,6 +35,18 @@ public final class DeclaredNames {
 	 */
 	public static String uniform(String name) {
 		return name.replaceAll("[._:-]", "").toLowerCase(Locale.ROOT);
+	}
+
+	/**
+	 * Returns the property that changes a setting of one lock, for messages. A role has
+	 * only the general property.
+	 */
+	public static String propertyOf(LockName lock, String setting) {
+		if (lock.isRole()) {
+			return "lock." + setting;
+		}
+		String name = lock.name();
+		return "lock.locks" + (name.matches("[A-Za-z0-9-]+") ? "." + name : "[" + name + "]") + "." + setting;
 	}
 
 	/**
