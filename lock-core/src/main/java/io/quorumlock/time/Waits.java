@@ -160,7 +160,7 @@ public final class Waits {
 	}
 
 	/** Returns whether the current thread is a worker of the common pool. */
-	public static boolean isOnCommonPool() {
+	static boolean isOnCommonPool() {
 		return ForkJoinPool.commonPool().equals(ForkJoinTask.getPool());
 	}
 

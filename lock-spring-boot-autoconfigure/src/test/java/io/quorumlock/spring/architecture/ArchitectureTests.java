@@ -236,7 +236,7 @@ class ArchitectureTests {
 			.haveNameNotMatching(
 					".*\\.(RedisAuditEventRepository|FencedRedis|UnusedRedisProbe|FactoryConnectionDetails)")
 			.and()
-			.haveNameNotMatching(".*\\.(ApplicationFactory|FenceCommands)(\\$.*)?")
+			.haveNameNotMatching(".*\\.ApplicationFactory(\\$.*)?")
 			// Looks at the application's own cache
 			.and()
 			.doNotHaveSimpleName("RedisCacheWriters")

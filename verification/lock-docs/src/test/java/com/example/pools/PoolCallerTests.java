@@ -22,7 +22,6 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.shedlock.QuorumLockProvider;
 import io.quorumlock.spring.event.RedisAuditEventRepository;
-import io.quorumlock.spring.fencing.FencedRedis;
 import io.quorumlock.spring.integration.QuorumLockRegistry;
 import io.quorumlock.template.LockTemplate;
 import io.quorumlock.test.TestLocks;
@@ -35,7 +34,6 @@ import net.javacrumbs.shedlock.core.LockConfiguration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Named;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -48,7 +46,6 @@ import org.springframework.boot.context.annotation.ImportCandidates;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
-import org.springframework.data.redis.serializer.StringRedisSerializer;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.support.CronTrigger;
 
@@ -156,26 +153,6 @@ class PoolCallerTests {
 			way.call("inner", () -> count[0] = read + 1);
 		}));
 		assertThat(count).containsExactly(TASKS);
-	}
-
-	@Test
-	void fencedRedisWritesForTheTenantOfItsCaller() {
-		StringRedisTemplate redis = new StringRedisTemplate(connections);
-		redis.setKeySerializer(new StringRedisSerializer() {
-
-			@Override
-			public byte[] serialize(String key) {
-				return super.serialize(TENANT.get() + key);
-			}
-
-		});
-		FencedRedis fenced = new FencedRedis(redis);
-		assertThat(nestedTasks((key, work) -> context.getBean(Service.class).locked(key, () -> {
-			fenced.set("price", key);
-			work.run();
-		}))).isZero();
-		assertThat(new StringRedisTemplate(connections).keys("tenant-7[^0-9]*"))
-			.containsExactlyInAnyOrder("tenant-7price", "tenant-7{price}:fence", "tenant-7lock:fences");
 	}
 
 	/** Fans out from a worker, so that the other tasks lie in the queue of a caller. */

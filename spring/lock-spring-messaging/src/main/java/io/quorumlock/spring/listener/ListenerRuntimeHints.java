@@ -55,7 +55,7 @@ public final class ListenerRuntimeHints implements RuntimeHintsRegistrar {
 			}
 		}
 		for (String name : List.of(StreamBindings.BINDING, StreamBindings.FUNCTION, StreamBindings.PROPERTIES,
-				StreamBindings.CONSUMER)) {
+				StreamBindings.CONSUMER, StreamBindings.SERVICE)) {
 			hints.reflection().registerTypeIfPresent(classLoader, name, MemberCategory.INVOKE_PUBLIC_METHODS);
 		}
 		FIELDS.forEach((field) -> field.registerHint(hints, classLoader));

@@ -3,6 +3,7 @@ package io.quorumlock.spring.fencing;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 import io.quorumlock.FencingToken;
@@ -19,6 +20,7 @@ import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.TransientDataAccessException;
 import org.springframework.data.redis.connection.ClusterSlotHashUtil;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.ZSetOperations;
 import org.springframework.data.redis.core.script.RedisScript;
 
 /**
@@ -36,10 +38,6 @@ import org.springframework.data.redis.core.script.RedisScript;
  * short of memory may evict keys that have one. Instead, the sorted set
  * {@code lock:fences} lists these keys. Whenever this class creates such a key, it
  * removes a few keys whose token has not changed for a week. Thread-safe.
- * <p>
- * On the common {@code ForkJoinPool}, Lettuce runs other tasks while it waits. To prevent
- * that, this class bypasses the template's {@code ScriptExecutor} there. A subclass of
- * {@link StringRedisTemplate} is never bypassed, and does not have that protection.
  */
 public final class FencedRedis {
 
@@ -70,7 +68,7 @@ public final class FencedRedis {
 			return redis.call('get', KEYS[1])
 			""", String.class);
 
-	private final FenceCommands redis;
+	private final StringRedisTemplate redis;
 
 	private final Ticker ticker;
 
@@ -92,7 +90,7 @@ public final class FencedRedis {
 	 * @param ticker the clock
 	 */
 	public FencedRedis(StringRedisTemplate redis, Ticker ticker) {
-		this.redis = new FenceCommands(redis, INDEX);
+		this.redis = redis;
 		this.ticker = ticker;
 	}
 
@@ -155,7 +153,7 @@ public final class FencedRedis {
 	}
 
 	private boolean run(List<String> keys, FencingToken token, String value) {
-		Long raised = this.redis.run(RAISE, keys, token.toString(), value);
+		Long raised = this.redis.execute(RAISE, keys, token.toString(), value);
 		if (raised == null) {
 			throw new IllegalStateException("FencedRedis cannot check a fencing token inside a Redis transaction, "
 					+ "because Redis answers only at its end. Give FencedRedis a StringRedisTemplate without "
@@ -173,10 +171,11 @@ public final class FencedRedis {
 	 */
 	private void sweep(String created) {
 		try {
+			ZSetOperations<String, String> index = this.redis.opsForZSet();
 			double now = (double) this.ticker.now().toEpochMilli();
-			this.redis.addToIndex(created, now);
-			for (String old : this.redis.firstOfIndex(3, now - RETENTION.toMillis())) {
-				forget(old, now);
+			index.add(INDEX, created, now);
+			for (String old : Objects.requireNonNull(index.rangeByScore(INDEX, 0, now - RETENTION.toMillis(), 0, 3))) {
+				forget(old, index, now);
 			}
 		}
 		catch (DataAccessException ex) {
@@ -185,21 +184,21 @@ public final class FencedRedis {
 	}
 
 	/** Removes the key that a member of the index names, unless its token has changed. */
-	private void forget(String member, double now) {
+	private void forget(String member, ZSetOperations<String, String> index, double now) {
 		String[] parts = member.split(" ", 2);
 		try {
-			String later = (parts.length == 2) ? this.redis.run(FORGET, List.of(parts[1]), parts[0]) : null;
+			String later = (parts.length == 2) ? this.redis.execute(FORGET, List.of(parts[1]), parts[0]) : null;
 			if (later != null) {
-				this.redis.addToIndex(later + " " + parts[1], now);
+				index.add(INDEX, later + " " + parts[1], now);
 			}
-			this.redis.removeFromIndex(member);
+			index.remove(INDEX, member);
 		}
 		catch (DataAccessException ex) {
 			if (isOutage(ex)) {
 				throw ex;
 			}
 			// Try again in a week. The member would otherwise stay ahead of all others
-			this.redis.addToIndex(member, now);
+			index.add(INDEX, member, now);
 			sweepFailed(ex);
 		}
 	}

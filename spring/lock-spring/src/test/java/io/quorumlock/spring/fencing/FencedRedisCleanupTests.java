@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.data.redis.core.script.DefaultScriptExecutor;
 import org.springframework.data.redis.core.script.RedisScript;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,6 +80,20 @@ class FencedRedisCleanupTests {
 
 		});
 		replaceOldTokenOnTheCommonPool(prefixed);
+		assertThat(this.redis.keys("*:fence")).containsExactly("acme:{new}:fence");
+	}
+
+	@Test
+	void scriptExecutorChoosesTheKeysOnTheCommonPoolToo() throws Exception {
+		this.redis.setScriptExecutor(new DefaultScriptExecutor<>(this.redis) {
+
+			@Override
+			public <T> T execute(RedisScript<T> script, List<String> keys, Object... arguments) {
+				return super.execute(script, keys.stream().map("acme:"::concat).toList(), arguments);
+			}
+
+		});
+		replaceOldTokenOnTheCommonPool(this.fenced);
 		assertThat(this.redis.keys("*:fence")).containsExactly("acme:{new}:fence");
 	}
 
