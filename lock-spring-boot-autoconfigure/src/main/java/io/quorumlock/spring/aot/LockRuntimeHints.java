@@ -1,5 +1,6 @@
 package io.quorumlock.spring.aot;
 
+import java.util.List;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
@@ -29,6 +30,13 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 
 	static final TypeReference KEY_ROOT = TypeReference.of(KeyExpression.class.getPackageName() + ".KeyRoot");
 
+	/** The classes whose presence is checked at run time, outside any condition. */
+	private static final List<String> OPTIONAL_CLASSES = List.of("kotlinx.coroutines.reactor.ReactorContext",
+			"org.hibernate.Version", "org.springframework.cloud.stream.function.FunctionConfiguration",
+			"org.springframework.jdbc.datasource.ConnectionHolder",
+			"org.springframework.modulith.events.core.EventPublicationRegistry", "reactor.core.publisher.Flux",
+			"reactor.core.scheduler.NonBlocking");
+
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader classLoader) {
 		hints.resources().registerPattern("io/quorumlock/spring/actuate/console/*.*");
@@ -39,6 +47,7 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 				.flatMap((type) -> Stream.concat(Stream.of(type), Stream.of(type.getClasses())))
 				.forEach((type) -> hints.reflection().registerType(type, MemberCategory.INVOKE_PUBLIC_METHODS));
 		}
+		OPTIONAL_CLASSES.forEach((name) -> hints.reflection().registerTypeIfPresent(classLoader, name));
 		OptionalLibrary.registerHints(hints, classLoader);
 		Quartz.registerHints(hints, classLoader);
 		WorkDecorators.registerHints(hints, classLoader);

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.RuntimeHintsRegistrar;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -50,6 +53,8 @@ final class UnknownPropertyCheck {
 	private static final Logger logger = LoggerFactory.getLogger(UnknownPropertyCheck.class);
 
 	private static final ConfigurationPropertyName LOCK = ConfigurationPropertyName.of("lock");
+
+	private static final String SHEDLOCK_MODULE = "io.quorumlock.shedlock.QuorumLockProvider";
 
 	/**
 	 * Matches the environment variables that Kubernetes sets for each service. A service
@@ -79,8 +84,7 @@ final class UnknownPropertyCheck {
 				});
 			}
 		}
-		if (environment.containsProperty("lock.shedlock.also")
-				&& !ClassUtils.isPresent("io.quorumlock.shedlock.QuorumLockProvider", loader)) {
+		if (environment.containsProperty("lock.shedlock.also") && !ClassUtils.isPresent(SHEDLOCK_MODULE, loader)) {
 			advice.add("'lock.shedlock.also' needs the module lock-shedlock.");
 		}
 		if (!advice.isEmpty()) {
@@ -268,6 +272,22 @@ final class UnknownPropertyCheck {
 	record OnlyInConditions(Switch problemdetails, boolean refreshEntities) {
 
 		record Switch(boolean enabled) {
+		}
+
+	}
+
+	/**
+	 * Registers the components of the records, including those of the stores that the
+	 * application does not use.
+	 */
+	static class Hints implements RuntimeHintsRegistrar {
+
+		@Override
+		public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
+			BindingReflectionHintsRegistrar records = new BindingReflectionHintsRegistrar();
+			records.registerReflectionHints(hints.reflection(), OnlyInConditions.class);
+			propertiesClasses(loader).forEach((type) -> records.registerReflectionHints(hints.reflection(), type));
+			hints.reflection().registerTypeIfPresent(loader, SHEDLOCK_MODULE);
 		}
 
 	}

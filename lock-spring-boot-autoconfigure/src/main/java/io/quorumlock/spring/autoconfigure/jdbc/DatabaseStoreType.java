@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -10,6 +11,7 @@ import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.ExecutableMode;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.aot.AbstractAotProcessor;
@@ -119,6 +121,14 @@ final class DatabaseStoreType implements StoreType {
 	@Override
 	public void registerHints(RuntimeHints hints, @Nullable ClassLoader loader) {
 		hints.resources().registerPattern("io/quorumlock/jdbc/*.sql");
+		for (String name : List.of(R2dbcDatabase.FACTORY, R2dbcDatabase.OPTIONS, MissingFenceAutoConfiguration.ANY,
+				MissingFenceAutoConfiguration.MONGODB, MissingFenceAutoConfiguration.REACTIVE,
+				"org.mariadb.jdbc.Connection")) {
+			hints.reflection().registerTypeIfPresent(loader, name);
+		}
+		hints.reflection()
+			.registerTypeIfPresent(loader, "com.mysql.cj.jdbc.ConnectionImpl",
+					(type) -> type.withMethod("getProperties", List.of(), ExecutableMode.INVOKE));
 	}
 
 }

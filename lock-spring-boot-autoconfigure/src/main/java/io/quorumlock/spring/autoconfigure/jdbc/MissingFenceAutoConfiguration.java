@@ -33,9 +33,9 @@ public final class MissingFenceAutoConfiguration {
 
 	static final String MONGODB = "org.springframework.data.mongodb.MongoTransactionManager";
 
-	private static final String ANY = "org.springframework.transaction.TransactionManager";
+	static final String ANY = "org.springframework.transaction.TransactionManager";
 
-	private static final String REACTIVE = "org.springframework.transaction.ReactiveTransactionManager";
+	static final String REACTIVE = "org.springframework.transaction.ReactiveTransactionManager";
 
 	@Bean
 	SmartInitializingSingleton lockMissingFenceCheck(LockProperties properties, ConfigurableListableBeanFactory beans) {

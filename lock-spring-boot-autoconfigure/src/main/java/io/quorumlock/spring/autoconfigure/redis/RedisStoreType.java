@@ -9,12 +9,14 @@ import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
 import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.boot.BeanNames;
+import io.quorumlock.spring.boot.ForeignField;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 
 /**
  * Redis as a type of store. It is the fallback, because an application may get its Redis
@@ -151,6 +153,16 @@ final class RedisStoreType implements StoreType {
 			hints.reflection()
 				.registerTypeIfPresent(loader, "org.springframework.data.redis.connection." + factory,
 						MemberCategory.INVOKE_PUBLIC_METHODS);
+		}
+		// RedissonServerCheck calls these
+		for (String type : List.of("api.RedissonClient", "config.Config", "config.SingleServerConfig")) {
+			hints.reflection()
+				.registerTypeIfPresent(loader, "org.redisson." + type, MemberCategory.INVOKE_PUBLIC_METHODS);
+		}
+		LOCK_DETAILS.forEach((name) -> hints.reflection().registerTypeIfPresent(loader, name));
+		// Without Lettuce, the fields of its factory cannot be listed
+		if (requiredClasses().stream().allMatch((name) -> ClassUtils.isPresent(name, loader))) {
+			ForeignField.LETTUCE_SERVERS.registerHint(hints, loader);
 		}
 	}
 

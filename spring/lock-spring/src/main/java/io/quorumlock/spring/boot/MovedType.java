@@ -46,10 +46,14 @@ public enum MovedType {
 
 	/**
 	 * Calls a getter by name. Returns {@code null} if the getter does, or if this version
-	 * of the type has no such getter.
+	 * of the type has no such getter. Interfaces are asked first, because a native image
+	 * has hints for them, but not for each implementation.
 	 */
 	public static @Nullable Object get(Object target, String getter) {
-		Method method = ClassUtils.getMethodIfAvailable(target.getClass(), getter);
+		Method method = Stream.concat(Stream.of(ClassUtils.getAllInterfaces(target)), Stream.of(target.getClass()))
+			.flatMap((type) -> Stream.ofNullable(ClassUtils.getMethodIfAvailable(type, getter)))
+			.findFirst()
+			.orElse(null);
 		if (method == null) {
 			return null;
 		}

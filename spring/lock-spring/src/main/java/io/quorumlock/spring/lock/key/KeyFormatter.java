@@ -253,13 +253,20 @@ public final class KeyFormatter {
 		else if (isClosed(type) && !overrides(type, "toString") && !overrides(type, "hashCode")) {
 			throw differs(type);
 		}
-		// Only a generated toString(), which is final, is sure to show all components
-		else if (type.isRecord() && seen.add(type)
-				&& Modifier.isFinal(ClassUtils.getMethod(type, "toString").getModifiers())) {
+		else if (type.isRecord() && seen.add(type) && showsAllComponents(type)) {
 			for (RecordComponent component : type.getRecordComponents()) {
 				checkPart(ResolvableType.forType(component.getGenericType(), part), seen);
 			}
 		}
+	}
+
+	/**
+	 * Only a generated {@code toString()}, which is final, is sure to show all
+	 * components. A native image may not reveal the method.
+	 */
+	private static boolean showsAllComponents(Class<?> type) {
+		Method method = ClassUtils.getMethodIfAvailable(type, "toString");
+		return method != null && Modifier.isFinal(method.getModifiers());
 	}
 
 	private static boolean hasElements(Class<?> type) {

@@ -11,8 +11,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
+import org.redisson.config.SingleServerConfig;
 
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aot.hint.RuntimeHints;
+import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -64,6 +67,15 @@ class RedissonServerCheckTests {
 		this.environment.setProperty("spring.data.redis.host", "localhost");
 		checkLocksOn("localhost");
 		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
+	void methodsThatAreCalledByNameHaveHints() throws Exception {
+		RuntimeHints hints = new RuntimeHints();
+		new RedisStoreType().registerHints(hints, getClass().getClassLoader());
+		assertThat(List.of(RedissonClient.class.getMethod("getConfig"), Config.class.getMethod("useSingleServer"),
+				SingleServerConfig.class.getMethod("getAddress")))
+			.allMatch((method) -> RuntimeHintsPredicates.reflection().onMethodInvocation(method).test(hints));
 	}
 
 	private void checkLocksOn(String host) {
