@@ -2,11 +2,9 @@ package io.quorumlock.jdbc.node;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
-import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,13 +17,13 @@ class ConnectionAttemptTests {
 		CompletableFuture<Connection> late = new CompletableFuture<>() {
 
 			@Override
-			public Connection get(long timeout, TimeUnit unit) throws TimeoutException {
-				completeExceptionally(refused);
-				throw new TimeoutException();
+			public boolean completeExceptionally(Throwable timeout) {
+				super.completeExceptionally(refused);
+				return super.completeExceptionally(timeout);
 			}
 
 		};
-		assertThatThrownBy(() -> new ConnectionAttempt(late).await(TestTimeouts.LIMIT)).isSameAs(refused);
+		assertThatThrownBy(() -> new ConnectionAttempt(late).await(Duration.ZERO)).isSameAs(refused);
 	}
 
 }
