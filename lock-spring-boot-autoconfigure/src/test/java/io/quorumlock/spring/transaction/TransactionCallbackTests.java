@@ -3,6 +3,7 @@ package io.quorumlock.spring.transaction;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.spring.transaction.CallerApplication.Manager;
 import io.quorumlock.spring.transaction.CallerApplication.Way;
 import io.quorumlock.testkit.PostgresDatabase;
@@ -11,14 +12,17 @@ import io.quorumlock.testkit.junit.Installed;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -47,6 +51,33 @@ class TransactionCallbackTests {
 	@Tag("slow")
 	void lockChangesNothingOnMariaDb(Manager manager) {
 		compare(manager, SharedDatabases.mariaDb());
+	}
+
+	@Test
+	void newTransactionAfterARollbackIsFencedWithEachLockThatItTakes() {
+		try (CallerApplication shop = new CallerApplication(Manager.JDBC, this.database.url())) {
+			shop.locks.run(LeaseRequest.of("stock"),
+					() -> shop.transaction(Propagation.REQUIRED).executeWithoutResult((status) -> shop.book(1)));
+			assertThat(shop.jdbc.update("update lock_fence set token = token * 2 where name like '%stock%'")).isOne();
+			Runnable formerHolder = () -> shop.locks.run(LeaseRequest.of("stock"), () -> shop.book(2));
+			TransactionTemplate ofBean = shop.transaction(Propagation.REQUIRES_NEW);
+			TransactionTemplate ofOwnManager = new TransactionTemplate(
+					new JdbcTransactionManager(shop.jdbc.getDataSource()), ofBean);
+			List<String> seen = new ArrayList<>();
+			Callbacks callbacks = new Callbacks(Callback.AFTER_COMPLETION, () -> {
+				seen.add(outcome(() -> ofOwnManager.executeWithoutResult((status) -> formerHolder.run())));
+				seen.add(outcome(() -> ofBean.executeWithoutResult((status) -> {
+					shop.locks.run(LeaseRequest.of("stock", "7"), () -> shop.book(3));
+					formerHolder.run();
+				})));
+			});
+			shop.transaction(Propagation.REQUIRED).executeWithoutResult((status) -> {
+				TransactionSynchronizationManager.registerSynchronization(callbacks);
+				status.setRollbackOnly();
+			});
+			assertThat(seen).containsExactly("LeaseLostException", "LeaseLostException");
+			assertThat(shop.takeBookings()).containsExactly(1);
+		}
 	}
 
 	private void compare(Manager manager, String url) {

@@ -61,7 +61,8 @@ final class FencedTransactions {
 			.stream()
 			.filter((earlier) -> earlier.lock().name().equals(lock.name())
 					&& !earlier.token().equals(lease.fencingToken()))
-			.anyMatch((earlier) -> lock.keys().isEmpty() || !Collections.disjoint(earlier.lock().keys(), lock.keys()));
+			.anyMatch((earlier) -> earlier.lock().keys().equals(lock.keys())
+					|| !Collections.disjoint(earlier.lock().keys(), lock.keys()));
 	}
 
 	/** The tables that any open transaction of the thread has passed with a lock. */

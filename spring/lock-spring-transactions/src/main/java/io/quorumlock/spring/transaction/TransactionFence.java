@@ -194,7 +194,7 @@ public final class TransactionFence {
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease) {
-		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || TransactionPhases.isEnding()) {
+		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || isEnding()) {
 			return;
 		}
 		// The callback of a commit would wait for its own outer transaction, which keeps
@@ -224,6 +224,15 @@ public final class TransactionFence {
 		else if (dataSources.findAny().isPresent()) {
 			this.lateReaders.warn(lease);
 		}
+	}
+
+	/**
+	 * Returns whether the current transaction is ending. A manager that is not a bean may
+	 * have suspended that transaction and begun another, without telling any listener.
+	 */
+	private static boolean isEnding() {
+		TransactionExecution ending = TransactionPhases.innermostIfEnding();
+		return ending != null && !(SpringTransaction.isActive() && BoundConnections.isSuspended(ending));
 	}
 
 	/** Returns whether a transaction would be fenced if it had begun under a lock. */

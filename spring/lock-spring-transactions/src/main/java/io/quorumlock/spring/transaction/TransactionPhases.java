@@ -69,8 +69,12 @@ final class TransactionPhases {
 
 	/** Returns whether the innermost transaction of this thread is ending. */
 	static boolean isEnding() {
+		return innermostIfEnding() != null;
+	}
+
+	static @Nullable TransactionExecution innermostIfEnding() {
 		Phase innermost = INNERMOST.get();
-		return innermost != null && innermost.ending;
+		return (innermost != null && innermost.ending) ? innermost.transaction : null;
 	}
 
 	/** Returns whether any ending transaction of this thread passes a test. */
