@@ -80,8 +80,25 @@ class TransactionCallbackTests {
 		}
 	}
 
+	@Test
+	void serviceThatJoinsARolledBackTransactionDoesNotFenceIt() {
+		try (CallerApplication shop = new CallerApplication(Manager.JDBC, this.database.url())) {
+			Callbacks callbacks = new Callbacks(Callback.AFTER_COMPLETION, () -> {
+				shop.transaction(Propagation.REQUIRED)
+					.executeWithoutResult(
+							(status) -> shop.call(Way.ANNOTATION, Propagation.REQUIRES_NEW, "7", () -> shop.book(1)));
+				shop.call(Way.ANNOTATION, Propagation.REQUIRES_NEW, "7", () -> shop.book(2));
+			});
+			shop.transaction(Propagation.REQUIRED).executeWithoutResult((status) -> {
+				TransactionSynchronizationManager.registerSynchronization(callbacks);
+				status.setRollbackOnly();
+			});
+			assertThat(shop.takeBookings()).containsExactly(1, 2);
+		}
+	}
+
 	private void compare(Manager manager, String url) {
-		try (CallerApplication started = new CallerApplication(manager, url, "--lock.fence-wait-time=1s")) {
+		try (CallerApplication started = new CallerApplication(manager, url)) {
 			this.application = started;
 			SoftAssertions softly = new SoftAssertions();
 			for (End end : End.values()) {

@@ -68,11 +68,6 @@ final class BoundConnections {
 		return holder != null && holder == TransactionSynchronizationManager.getResource(dataSource);
 	}
 
-	/** Returns whether a transaction has a connection that is not bound at present. */
-	static boolean isSuspended(TransactionExecution transaction) {
-		return holderOf(transaction) != null && dataSources().noneMatch((dataSource) -> isOf(transaction, dataSource));
-	}
-
 	/**
 	 * Returns the transaction to which a connection belongs, if that is known and is not
 	 * the one that has Spring's synchronizations. That takes several transaction

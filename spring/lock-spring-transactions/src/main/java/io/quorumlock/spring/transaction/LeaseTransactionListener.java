@@ -68,7 +68,7 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 	public void beforeCommit(TransactionExecution transaction) {
 		LeaseScope.ensureAllHeld();
 		CommitVetoes.check(transaction);
-		TransactionPhases.ending(transaction);
+		TransactionPhases.committing(transaction);
 	}
 
 	@Override

@@ -272,7 +272,7 @@ public final class MongoTransactionFence implements NonJdbcFence {
 	 */
 	@Override
 	public void join(Lease lease) {
-		if (TransactionPhases.isEnding() || lease.lock().isRole() || !FenceTokenSelector.canFence(lease)) {
+		if (TransactionPhases.isCommitting() || lease.lock().isRole() || !FenceTokenSelector.canFence(lease)) {
 			return;
 		}
 		for (Transaction transaction : this.open.get()) {

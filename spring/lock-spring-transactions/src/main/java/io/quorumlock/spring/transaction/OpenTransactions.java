@@ -42,9 +42,9 @@ final class OpenTransactions {
 	 * part in Spring's synchronization. The result tells later whether they are over.
 	 */
 	static List<OpenTransaction> writing() {
-		// Once it is ending, a transaction would not report that it is over
+		// Once its commit has begun, a transaction would not report that it is over
 		if (SpringTransaction.isActive() && all().stream().noneMatch(OpenTransaction::isInnermost)
-				&& !TransactionPhases.isEnding()) {
+				&& !TransactionPhases.isCommitting()) {
 			add(new OpenTransaction(null, TransactionSynchronizationManager.isCurrentTransactionReadOnly()));
 		}
 		return all().isEmpty() ? List.of()

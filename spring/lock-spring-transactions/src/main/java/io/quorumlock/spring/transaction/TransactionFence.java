@@ -194,12 +194,12 @@ public final class TransactionFence {
 	 * @throws LeaseLostException if a transaction of a later holder has begun
 	 */
 	void join(Lease lease) {
-		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || isEnding()) {
+		if (TransactionSynchronizationManager.isCurrentTransactionReadOnly() || TransactionPhases.isCommitting()) {
 			return;
 		}
 		// The callback of a commit would wait for its own outer transaction, which keeps
 		// later holders out anyway
-		if (!(TransactionPhases.isEnding((any) -> true) && this.fenced.containsEarlier(lease))) {
+		if (!(TransactionPhases.isCommitting((any) -> true) && this.fenced.containsEarlier(lease))) {
 			join(lease, fenced().filter((dataSource) -> !BoundConnections.takesNoWrites(dataSource)));
 		}
 	}
@@ -224,15 +224,6 @@ public final class TransactionFence {
 		else if (dataSources.findAny().isPresent()) {
 			this.lateReaders.warn(lease);
 		}
-	}
-
-	/**
-	 * Returns whether the current transaction is ending. A manager that is not a bean may
-	 * have suspended that transaction and begun another, without telling any listener.
-	 */
-	private static boolean isEnding() {
-		TransactionExecution ending = TransactionPhases.innermostIfEnding();
-		return ending != null && !(SpringTransaction.isActive() && BoundConnections.isSuspended(ending));
 	}
 
 	/** Returns whether a transaction would be fenced if it had begun under a lock. */

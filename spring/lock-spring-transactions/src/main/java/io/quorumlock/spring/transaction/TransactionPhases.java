@@ -11,10 +11,9 @@ import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 
 /**
- * Knows which transactions of a thread are ending, with a commit or a rollback. Work that
- * starts in their callbacks does not become a part of them, although Spring still shows
- * them as active. Such a callback may begin another transaction, which is an ordinary
- * one.
+ * Knows which transactions of a thread are committing. Work that starts in the callbacks
+ * of a commit does not become a part of that transaction, although Spring still shows it
+ * as active. Such a callback may begin another transaction, which is an ordinary one.
  * <p>
  * It also knows whether a transaction is older than a lease, which another thread may
  * have acquired.
@@ -46,6 +45,14 @@ final class TransactionPhases {
 		}
 	}
 
+	static void committing(TransactionExecution transaction) {
+		Phase phase = find(transaction);
+		if (phase != null) {
+			phase.committing = true;
+		}
+	}
+
+	/** Notes that a transaction takes no more work, whatever its outcome is. */
 	static void ending(TransactionExecution transaction) {
 		Phase phase = find(transaction);
 		if (phase != null) {
@@ -67,20 +74,22 @@ final class TransactionPhases {
 		return INNERMOST.get() != null;
 	}
 
-	/** Returns whether the innermost transaction of this thread is ending. */
-	static boolean isEnding() {
-		return innermostIfEnding() != null;
-	}
-
-	static @Nullable TransactionExecution innermostIfEnding() {
+	/** Returns whether the innermost transaction of this thread is committing. */
+	static boolean isCommitting() {
 		Phase innermost = INNERMOST.get();
-		return (innermost != null && innermost.ending) ? innermost.transaction : null;
+		return innermost != null && innermost.committing;
 	}
 
-	/** Returns whether any ending transaction of this thread passes a test. */
+	/** Returns whether any committing transaction of this thread passes a test. */
+	static boolean isCommitting(Predicate<TransactionExecution> test) {
+		return Stream.iterate(INNERMOST.get(), Objects::nonNull, (phase) -> phase.outer)
+			.anyMatch((phase) -> phase.committing && test.test(phase.transaction));
+	}
+
+	/** Does the same, and includes the transactions that are being rolled back. */
 	static boolean isEnding(Predicate<TransactionExecution> test) {
 		return Stream.iterate(INNERMOST.get(), Objects::nonNull, (phase) -> phase.outer)
-			.anyMatch((phase) -> phase.ending && test.test(phase.transaction));
+			.anyMatch((phase) -> (phase.committing || phase.ending) && test.test(phase.transaction));
 	}
 
 	/**
@@ -125,6 +134,8 @@ final class TransactionPhases {
 		private final long earlierLeases;
 
 		private final @Nullable Phase outer;
+
+		private boolean committing;
 
 		private boolean ending;
 

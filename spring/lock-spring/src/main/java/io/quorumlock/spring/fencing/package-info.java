@@ -33,11 +33,12 @@
  * for a former holder has timed out.
  * <p>
  * If PostgreSQL has already aborted the caller's transaction, as after a duplicate key, a
- * locked call still runs, and its {@code REQUIRES_NEW} transaction is fenced. If you
- * revive the caller's transaction with a savepoint, it is fenced before its commit. An
+ * locked call still runs, and its {@code REQUIRES_NEW} transaction is fenced. An
  * exception is a lock with which the caller's transaction was fenced before it was
  * aborted: the new transaction relies on the caller's row lock, which PostgreSQL may have
- * released.
+ * released. If you revive the caller's transaction with a savepoint, it is fenced before
+ * its commit. From {@code REPEATABLE READ} on, that commit fails if the new transaction
+ * has committed.
  *
  * <h2>Waiting for a former holder</h2>
  * <p>
