@@ -27,10 +27,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.orm.jpa.EntityManagerFactoryUtils;
 
 /**
- * Compares a Hibernate session with the database, and takes over what other holders have
- * changed. If they have changed nothing, nothing in the session is touched. Entities with
- * a version are left alone: they lose no update, and the caller may have checked their
- * version.
+ * Compares a Hibernate session with the database, and takes over the differences. If
+ * there are none, nothing in the session is touched. Entities with a version are left
+ * alone: they lose no update, and the caller may have checked their version.
  */
 final class HibernateContext {
 
