@@ -1,5 +1,5 @@
 // An Antora extension that supplies the files of src/docs. Antora expects AsciiDoc in modules/ROOT/pages, but the pages
-// lie in one folder so that their links work on GitHub, and the benchmarks write their results as Markdown.
+// link to each other by relative paths, which work on GitHub, and the benchmarks write their results as Markdown.
 const fs = require('node:fs')
 const path = require('node:path')
 
@@ -16,14 +16,15 @@ module.exports.register = function ({ config }) {
     const { Marked } = await import('marked')
     const { gfmHeadingId } = await import('marked-gfm-heading-id')
     const markdown = new Marked(gfmHeadingId())
-    const files = [file('nav.adoc', read('html/nav.adoc'))]
-    for (const name of list('.')) {
+    const files = [file('nav.adoc', flatten(read('html/nav.adoc')))]
+    for (const name of [...list('.'), ...list('design').map((name) => `design/${name}`)]) {
       if (name.endsWith('.adoc')) {
         // A link to a Markdown file becomes a link to the page that is made from it.
-        files.push(file(`pages/${name}`, String(read(name)).replace(/link:([\w-]+)\.md\b/g, 'xref:$1.adoc')))
+        const page = flatten(read(name)).replace(/link:([\w-]+)\.md\b/g, 'xref:$1.adoc')
+        files.push(file(`pages/${path.basename(name)}`, page))
       } else if (name.endsWith('.md')) {
         const [, title, body] = String(read(name)).match(/^# (.+)\n([^]*)/)
-        const html = markdown.parse(body).replace(/href="([\w-]+)\.(?:md|adoc)\b/g, 'href="$1.html')
+        const html = markdown.parse(body).replace(/href="(?:design\/)?([\w-]+)\.(?:md|adoc)\b/g, 'href="$1.html')
         const page = `= ${title}\n:page-role: measured\n\n++++\n${html}\n++++\n`
         files.push(file(`pages/${name.replace(/md$/, 'adoc')}`, page))
       }
@@ -36,6 +37,11 @@ module.exports.register = function ({ config }) {
   this.on('beforePublish', ({ siteCatalog }) => {
     siteCatalog.addFile({ contents: read('llms.txt'), out: { path: 'llms.txt' } })
   })
+}
+
+// The site has the design notes beside the other pages, so the links between the two folders lose their folder.
+function flatten (page) {
+  return String(page).replace(/\b(xref:|link:|image::?)(?:\.\.|design)\//g, '$1')
 }
 
 function file (name, contents) {

@@ -89,7 +89,7 @@ class OfferedTests {
 	@Test
 	void whatTheReferenceNamesIsOffered() throws IOException {
 		Set<String> words = new TreeSet<>();
-		try (Stream<Path> pages = Files.list(Project.ROOT.resolve("src/docs"))) {
+		try (Stream<Path> pages = Files.walk(Project.ROOT.resolve("src/docs"))) {
 			for (Path page : Stream.concat(pages, Stream.of(Project.ROOT.resolve("README.md"))).toList()) {
 				if (page.toString().matches(".*\\.(adoc|txt|md)")
 						&& !OTHER_PAGES.contains(page.getFileName().toString())) {

@@ -24,13 +24,15 @@ record Page(Path path, String text) {
 
 	static final Path FOLDER = ROOT.resolve("src/docs");
 
+	static final Path DESIGN = FOLDER.resolve("design");
+
 	/** A block of source, in AsciiDoc or Markdown. */
 	private static final Pattern BLOCK = Pattern.compile(
 			"(?:^\\[source(?:,(\\w+))?]\\n----\\n(.*?)\\n----$|^```(\\w*)\\n(.*?)\\n```$)",
 			Pattern.MULTILINE | Pattern.DOTALL);
 
 	static List<Page> reference() {
-		try (Stream<Path> files = Files.list(FOLDER)) {
+		try (Stream<Path> files = Stream.concat(Files.list(FOLDER), Files.list(DESIGN))) {
 			return files.filter((file) -> file.toString().endsWith(".adoc")).sorted().map(Page::read).toList();
 		}
 		catch (IOException ex) {

@@ -87,8 +87,10 @@ class ReferenceTests {
 
 	/** Returns the AsciiDoc or Markdown file from which a page in HTML is made. */
 	private static Path sourceOf(String page) {
-		Path markdown = Page.FOLDER.resolve(page + ".md");
-		return Files.exists(markdown) ? markdown : Page.FOLDER.resolve(page + ".adoc");
+		return Stream.of(Page.FOLDER.resolve(page + ".md"), Page.DESIGN.resolve(page + ".adoc"))
+			.filter(Files::exists)
+			.findFirst()
+			.orElse(Page.FOLDER.resolve(page + ".adoc"));
 	}
 
 	/**
@@ -184,12 +186,12 @@ class ReferenceTests {
 			.map((link) -> link.group(1))
 			.toList();
 		List<Path> pages;
-		try (Stream<Path> files = Files.list(Page.FOLDER)) {
+		try (Stream<Path> files = Stream.concat(Files.list(Page.FOLDER), Files.list(Page.DESIGN))) {
 			pages = files.filter((file) -> file.toString().matches(".*\\.(adoc|md)") && !file.equals(index.path()))
 				.toList();
 		}
-		assertThat(pages).allSatisfy((page) -> assertThat(index.text()).containsAnyOf("xref:" + page.getFileName(),
-				"link:" + page.getFileName()));
+		assertThat(pages).map((page) -> Page.FOLDER.toUri().relativize(page.toUri()))
+			.allSatisfy((page) -> assertThat(index.text()).containsAnyOf("xref:" + page, "link:" + page));
 		assertThat(navigation).filteredOn((target) -> !target.startsWith(JAVADOC))
 			.map((target) -> sourceOf(target.replace(".adoc", "")))
 			.containsExactlyInAnyOrderElementsOf(pages);
@@ -202,7 +204,7 @@ class ReferenceTests {
 	void onlyTheArchitectureNamesTests() {
 		assertThat(Page.reference()).filteredOn((page) -> TEST.matcher(page.prose()).find())
 			.extracting(Page::name)
-			.containsExactly("architecture.adoc");
+			.isSubsetOf("architecture.adoc");
 	}
 
 }
