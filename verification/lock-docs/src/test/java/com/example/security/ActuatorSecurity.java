@@ -13,6 +13,7 @@ import org.springframework.security.web.csrf.CsrfTokenRequestAttributeHandler;
 @Configuration(proxyBeanMethods = false)
 class ActuatorSecurity {
 
+	// tag::actuator-security[]
 	@Bean
 	@Order(1)
 	SecurityFilterChain actuatorFilterChain(HttpSecurity http) throws Exception {
@@ -34,5 +35,6 @@ class ActuatorSecurity {
 		});
 		return http.build();
 	}
+	// end::actuator-security[]
 
 }

@@ -2,8 +2,6 @@ package io.quorumlock.spring.autoconfigure.actuate;
 
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.file.Files;
-import java.nio.file.Path;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
@@ -16,7 +14,6 @@ import io.quorumlock.spring.autoconfigure.WebServer;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
-import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisQuorum;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
@@ -38,7 +35,9 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class ForcedElsewhereTests {
 
-	private static final Path PAGE = Project.ROOT.resolve("src/docs/operations.adoc");
+	private static final String ASKED = """
+			{"result": "ASKED", "message": "Instance shop-2 was asked to release it. \
+			If the lock is still held under that token in a moment, send the request to that instance"}""";
 
 	private static final String UNRESTRICTED = "management.endpoint.locks.access=UNRESTRICTED";
 
@@ -52,7 +51,7 @@ class ForcedElsewhereTests {
 			assertThat(lease.isHeld()).isTrue();
 			HttpResponse<String> asked = release(asker, token);
 			assertThat(asked.statusCode()).isEqualTo(202);
-			assertThat(Files.readString(PAGE)).contains(pretty(asked.body()));
+			assertThat(pretty(asked.body())).isEqualTo(pretty(ASKED));
 			Await.until("the lock is taken away", () -> !lease.isHeld());
 			assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld)
 				.withMessageContaining("taken away by an operator");

@@ -44,7 +44,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for the endpoints {@code locks} and {@code auditevents} over HTTP and on real
- * Redis servers; what they answer is what the documentation shows.
+ * Redis servers, with the commands that the documentation shows.
  */
 @Tag("gate")
 class OperationsWalkTests {
@@ -52,6 +52,42 @@ class OperationsWalkTests {
 	private static final Path PAGE = Project.ROOT.resolve("src/docs/operations.adoc");
 
 	private static final String LOCKS = "/actuator/locks";
+
+	private static final String LISTING = """
+			{"instanceId": "shop-1", "namespace": "shop", "quorum": 2, "held": 1, "waiting": 0,
+			"locks": [{"name": "orders", "keys": ["42"], "scope": "APPLICATION",
+				"holding": {"token": 1795316400123456, "holder": "http-nio-8080-exec-1",
+					"since": "2026-11-22T03:00:00.123Z", "held": "PT0.25S", "remaining": "PT29.5S",
+					"wantedElsewhere": false, "access": "PLAIN", "holders": 1},
+				"waiting": 0}],
+			"methods": {"orders": {"com.example.OrderService.pay(String)": {
+				"leaseTime": {"value": "PT30S", "source": "lock.lease-time"},
+				"waitTime": {"value": "PT2S", "source": "@DistributedLock"},
+				"maxHold": {"value": "PT10M", "source": "lock.locks.orders.max-hold"},
+				"minHold": {"source": "not set"},
+				"retain": {"source": "not set"}}}},
+			"instancesAgree": true,
+			"instances": [
+				{"instanceId": "shop-1", "nodes": ["redis-1:6379", "redis-2:6379", "redis-3:6379"], "quorum": 2}],
+			"nodes": {
+				"redis-1:6379": {"inSync": true},
+				"redis-2:6379": {"inSync": true},
+				"redis-3:6379": {"inSync": true}}}""";
+
+	private static final String HOLDER = """
+			{"lock": "orders/42", "nodes": [
+				{"node": "redis-1:6379", "state": "HELD", "holder": "shop-1",
+					"token": 1795316400123456, "remaining": "PT29.5S"},
+				{"node": "redis-2:6379", "state": "HELD", "holder": "shop-1",
+					"token": 1795316400123456, "remaining": "PT29.5S"},
+				{"node": "redis-3:6379", "state": "HELD", "holder": "shop-1",
+					"token": 1795316400123456, "remaining": "PT29.5S"}]}""";
+
+	private static final String AUDIT = """
+			{"events": [{
+				"data": {"lock": "orders/42", "token": "1795316400123456", "held": "5 ms",
+					"reason": "was taken away by an operator"},
+				"principal": "shop-1", "timestamp": "2026-11-22T03:00:00.123Z", "type": "LOCK_FORCED"}]}""";
 
 	private final ExecutorService caller = Executors
 		.newSingleThreadExecutor((task) -> new Thread(task, "http-nio-8080-exec-1"));
@@ -68,25 +104,25 @@ class OperationsWalkTests {
 		Await.until("all nodes have listed the instances and are in sync",
 				() -> listing.updateAndGet((last) -> body(context, LOCKS)),
 				(seen) -> seen.contains("\"instancesAgree\":true") && !seen.contains("\"inSync\":false"));
-		assertShown(context, "curl localhost:8080/actuator/locks", listing.get());
-		assertShown(context, "curl 'localhost:8080/actuator/locks/orders?key=42'",
-				body(context, LOCKS + "/orders?key=42"));
+		assertShown("curl localhost:8080/actuator/locks");
+		assertThat(normalized(context, listing.get())).isEqualTo(pretty(LISTING));
+		assertShown("curl 'localhost:8080/actuator/locks/orders?key=42'");
+		assertThat(normalized(context, body(context, LOCKS + "/orders?key=42"))).isEqualTo(pretty(HOLDER));
 		FencingToken token = lease.fencingToken();
 		HttpResponse<String> late = release(context, token.value() - 1);
 		assertThat(late.statusCode()).isEqualTo(409);
 		assertThat(lease.isHeld()).isTrue();
 		HttpResponse<String> forced = release(context, token.value());
 		assertThat(forced.statusCode()).isEqualTo(200);
-		assertShown(context,
-				"curl -d '{\"key\":\"42\",\"token\":1795316400123456}' -H 'Content-Type: application/json' "
-						+ "localhost:8080/actuator/locks/orders",
-				forced.body());
+		assertShown("curl -d '{\"key\":\"42\",\"token\":1795316400123456}' -H 'Content-Type: application/json' "
+				+ "localhost:8080/actuator/locks/orders\n" + normalized(context, forced.body()));
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(lease::ensureHeld)
 			.withMessageContaining("taken away by an operator");
 		Await.until("it is written down", () -> body(context, "/actuator/auditevents?type=LOCK_FORCED"),
 				(seen) -> seen.contains("\"type\":\"LOCK_FORCED\""));
-		assertShown(context, "curl 'localhost:8080/actuator/auditevents?type=LOCK_FORCED'",
-				body(context, "/actuator/auditevents?type=LOCK_FORCED"));
+		assertShown("curl 'localhost:8080/actuator/auditevents?type=LOCK_FORCED'");
+		String events = body(context, "/actuator/auditevents?type=LOCK_FORCED");
+		assertThat(normalized(context, events)).isEqualTo(pretty(AUDIT));
 		try (Lease successor = locks.acquire(LeaseRequest.of("orders", "42"))) {
 			assertThat(release(context, token.value()).statusCode()).isEqualTo(409);
 			assertThat(successor.isHeld()).isTrue();
@@ -178,25 +214,31 @@ class OperationsWalkTests {
 		return Requests.get(context, path).join().body();
 	}
 
+	private static void assertShown(String block) throws IOException {
+		assertThat(Files.readString(PAGE)).contains("$ " + block + "\n----");
+	}
+
+	private static String pretty(String json) throws IOException {
+		return JsonMapper.builder().build().readTree(json).toPrettyString();
+	}
+
 	/**
-	 * What is different each time is written as in the documentation.
+	 * Replaces what is different each time with fixed values.
 	 */
-	private static void assertShown(AssertableWebApplicationContext context, String command, String body)
-			throws IOException {
+	private static String normalized(AssertableWebApplicationContext context, String body) throws IOException {
 		List<String> nodes = List
 			.of(context.getEnvironment().getRequiredProperty("lock.nodes").replace("redis://", "").split(","));
-		String answer = JsonMapper.builder().build().readTree(body).toPrettyString();
+		String answer = pretty(body);
 		for (int node = 0; node < nodes.size(); node++) {
 			answer = answer.replace(nodes.get(node), "redis-" + (node + 1) + ":6379");
 		}
-		answer = answer.replace(OrderService.class.getName(), "com.example.OrderService")
+		return answer.replace(OrderService.class.getName(), "com.example.OrderService")
 			.replace("\"" + TestTimeouts.LEASE_TIME + "\"", "\"PT30S\"")
 			.replaceAll("\\d{16}", "1795316400123456")
 			.replaceAll("\\d{4}-\\d\\d-\\d\\dT[0-9:.]+Z", "2026-11-22T03:00:00.123Z")
 			.replaceAll("\"held\" : \"PT[0-9.HMS]+\"", "\"held\" : \"PT0.25S\"")
 			.replaceAll("\"remaining\" : \"PT[0-9.HMS]+\"", "\"remaining\" : \"PT29.5S\"")
 			.replaceAll("\"held\" : \"\\d+ ms\"", "\"held\" : \"5 ms\"");
-		assertThat(Files.readString(PAGE)).contains("$ " + command + "\n" + answer + "\n----");
 	}
 
 	/**
