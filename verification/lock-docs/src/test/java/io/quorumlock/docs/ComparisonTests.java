@@ -31,8 +31,9 @@ class ComparisonTests {
 			"Spring Integration, pom.xml, <spring-integration.version>, spring-boot-4.version",
 			"Redisson, pom.xml, <redisson.version>, spring-boot-4.version" })
 	void triedVersionsAreThoseOfTheBuild(String library, String file, String before, String springBoot) {
-		assertThat(PAGE).contains("| " + library + " " + versionAfter(before, file) + "\n| "
-				+ versionAfter("<" + springBoot + ">", "pom.xml"));
+		String start = "* On Spring Boot " + versionAfter("<" + springBoot + ">", "pom.xml") + ":";
+		String tried = library + " " + versionAfter(before, file);
+		assertThat(PAGE.lines()).anyMatch((line) -> line.startsWith(start) && line.contains(tried));
 	}
 
 	private static String versionAfter(String text, String file) {
