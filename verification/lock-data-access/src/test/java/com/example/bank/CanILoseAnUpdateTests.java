@@ -60,6 +60,12 @@ class CanILoseAnUpdateTests {
 
 	private static final int ROUNDS = Cases.count(2, 20);
 
+	private static final String READ_COMMITTED = "PostgreSQL, or MariaDB with READ COMMITTED";
+
+	private static final String OLDER_MARIADB = "MariaDB before 11.6.2";
+
+	private static final String NEWER_MARIADB = "MariaDB from 11.6.2 on";
+
 	private static final String COUNTED = "All updates count";
 
 	private static final String WARNED = "Warning";
@@ -93,7 +99,7 @@ class CanILoseAnUpdateTests {
 	@TestFactory
 	Stream<DynamicTest> onPostgreSql() {
 		start(PostgresDatabase.create().url());
-		return published(1, 2);
+		return published(READ_COMMITTED);
 	}
 
 	@TestFactory
@@ -102,7 +108,7 @@ class CanILoseAnUpdateTests {
 	Stream<DynamicTest> onMariaDbWithItsDefaults() {
 		String url = SharedDatabases.mariaDb();
 		start(url);
-		return published(3, hasSnapshotIsolationByDefault(url) ? 5 : 4);
+		return published(hasSnapshotIsolationByDefault(url) ? NEWER_MARIADB : OLDER_MARIADB);
 	}
 
 	@TestFactory
@@ -112,7 +118,7 @@ class CanILoseAnUpdateTests {
 		String url = SharedDatabases.mariaDb();
 		boolean byDefault = hasSnapshotIsolationByDefault(url);
 		start(url, SNAPSHOT_ISOLATION + (byDefault ? "off" : "on"));
-		return published(3, byDefault ? 4 : 5);
+		return published(byDefault ? OLDER_MARIADB : NEWER_MARIADB);
 	}
 
 	@TestFactory
@@ -121,7 +127,7 @@ class CanILoseAnUpdateTests {
 	Stream<DynamicTest> mariaDbWithReadCommittedIsLikePostgreSql() {
 		start(SharedDatabases.mariaDb(), SNAPSHOT_ISOLATION + "on",
 				"spring.datasource.hikari.transaction-isolation=TRANSACTION_READ_COMMITTED");
-		return published(1, 2);
+		return published(READ_COMMITTED);
 	}
 
 	@Test
@@ -145,7 +151,7 @@ class CanILoseAnUpdateTests {
 		assertThat(this.log.getAll()).doesNotContain("may work on data that was read before its lock");
 	}
 
-	/** Decides by the version, as the heads of the table's columns do. */
+	/** Decides by the version, as the heads of the table's rows do. */
 	private static boolean hasSnapshotIsolationByDefault(String url) {
 		String version = new JdbcTemplate(new DriverManagerDataSource(url)).queryForObject("select version()",
 				String.class);
@@ -170,25 +176,22 @@ class CanILoseAnUpdateTests {
 				"insert into account values (1, 0)");
 	}
 
-	/**
-	 * Compares each library with two columns of the table: without and with an outer
-	 * transaction.
-	 */
-	private Stream<DynamicTest> published(int without, int within) {
-		return DynamicTest.stream(LIBRARIES.stream(), (library) -> library,
-				(library) -> assertPublished(library, without, within));
+	/** Compares each library with the row of the table that has this head. */
+	private Stream<DynamicTest> published(String head) {
+		return DynamicTest.stream(LIBRARIES.stream(), (library) -> library, (library) -> assertPublished(library, head));
 	}
 
-	private void assertPublished(String library, int without, int within) throws Exception {
-		String[] row = Files.readAllLines(Project.ROOT.resolve("src/docs/guarantees.adoc"))
-			.stream()
-			.filter((line) -> line.replace("`", "").startsWith("| " + library + " | "))
+	private void assertPublished(String library, String head) throws Exception {
+		String page = Files.readString(Project.ROOT.resolve("src/docs/guarantees.adoc")).replace("`", "");
+		assertThat(page.substring(page.indexOf("[#lost-updates]"), page.indexOf("[#ways]"))).contains(library);
+		String[] row = page.lines()
+			.filter((line) -> line.startsWith("| " + head + " | "))
 			.findFirst()
 			.orElseThrow()
 			.split(" \\| ", -1);
 		for (int choices = 0; choices < 8; choices++) {
 			Way way = new Way(library, (choices & 4) != 0, (choices & 2) != 0, (choices & 1) != 0);
-			String published = row[way.outerTransaction() ? within : without];
+			String published = row[way.outerTransaction() ? 2 : 1];
 			// A transaction that has read nothing has no snapshot to contradict
 			assertThat(outcome(way)).as("%s", way)
 				.isIn(COUNTED, WARNED, REFUSED)

@@ -147,7 +147,7 @@ abstract class EveryWayContract {
 		return result.wasWarned() ? WARNED : COUNTED;
 	}
 
-	/** Returns the cells for this database by the heads of their rows. */
+	/** Returns the cells for this database by each way that the head of a row names. */
 	private Map<String, List<String>> published() throws IOException {
 		Map<String, List<String>> rows = new LinkedHashMap<>();
 		Files.readAllLines(Project.ROOT.resolve("src/docs/guarantees.adoc"))
@@ -157,7 +157,12 @@ abstract class EveryWayContract {
 			.takeWhile((line) -> !line.equals("|==="))
 			.filter((line) -> !line.isEmpty())
 			.map((line) -> line.substring(2).split(" \\| ", -1))
-			.forEach((row) -> rows.put(row[0], Arrays.stream(row).skip(1).map(this::ofThisDatabase).toList()));
+			.forEach((row) -> {
+				List<String> cells = Arrays.stream(row).skip(1).map(this::ofThisDatabase).toList();
+				for (String way : row[0].split("; ", -1)) {
+					assertThat(rows.put(way, cells)).as("another row of %s", way).isNull();
+				}
+			});
 		return rows;
 	}
 

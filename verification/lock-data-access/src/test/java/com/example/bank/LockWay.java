@@ -13,7 +13,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 @interface LockWay {
 
-	/** The head of the way's row in the published table. Ways can share a row. */
+	/** The name of the way in the head of its published row. Ways can share a name. */
 	String value();
 
 	Kind kind() default Kind.LOCK;

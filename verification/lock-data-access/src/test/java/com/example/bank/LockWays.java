@@ -42,13 +42,11 @@ class LockWays {
 	/** Gives each task a thread of its own, which has no state from earlier tasks. */
 	static final Executor WORKER = (task) -> new Thread(task, "worker").start();
 
-	private static final String TEMPLATE = "`LockTemplate`: `run`, `execute`, `tryRun`, `tryExecute`";
+	private static final String TEMPLATE = "`LockTemplate`";
 
-	private static final String BORROWED = "`LockTemplate`: `runUnder`, `executeUnder`";
+	private static final String LEASE = "`acquire` and `tryAcquire`";
 
-	private static final String LEASE = "`LockManager`: `acquire`, `tryAcquire`";
-
-	private static final String ASYNCHRONOUS_LEASE = "`LockManager`: `acquireAsync`, `tryAcquireAsync`";
+	private static final String ASYNCHRONOUS_LEASE = "`acquireAsync` and `tryAcquireAsync`";
 
 	private final LockTemplate template;
 
@@ -109,14 +107,14 @@ class LockWays {
 				() -> this.template.tryExecute(request(key), (lease) -> done(work)).isPresent());
 	}
 
-	@LockWay(BORROWED)
+	@LockWay(TEMPLATE)
 	public void runUnder(String key, Runnable work) throws InterruptedException {
 		try (Lease lease = this.locks.acquire(request(key))) {
 			this.template.runUnder(lease, work);
 		}
 	}
 
-	@LockWay(BORROWED)
+	@LockWay(TEMPLATE)
 	public void executeUnderLeaseOfOtherThread(String key, Runnable work) {
 		try (Lease lease = CompletableFuture
 			.supplyAsync(ThrowingSupplier.of(() -> this.locks.acquire(request(key))), WORKER)
@@ -176,7 +174,7 @@ class LockWays {
 		work.run();
 	}
 
-	@LockWay(value = "`@LeaderOnly` with `@DistributedLock` and `@Transactional`", kind = Kind.ROLE_AND_LOCK)
+	@LockWay(value = "`@LeaderOnly` with both of these", kind = Kind.ROLE_AND_LOCK)
 	@Transactional("transactionManager")
 	@LeaderOnly(role = ROLE, onFollower = OnFollower.THROW)
 	@DistributedLock(name = "account", key = "#key")

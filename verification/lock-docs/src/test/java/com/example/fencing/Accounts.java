@@ -15,6 +15,7 @@ public class Accounts {
 		this.jdbc = jdbc;
 	}
 
+	// tag::deposit[]
 	@Transactional
 	@DistributedLock(name = "accounts", key = "#id")
 	public void deposit(long id, long amount) {
@@ -23,5 +24,6 @@ public class Accounts {
 		String update = "update account set balance = ? where id = ?";
 		this.jdbc.sql(update).params(balance + amount, id).update();
 	}
+	// end::deposit[]
 
 }
