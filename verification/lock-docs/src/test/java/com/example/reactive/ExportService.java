@@ -10,6 +10,7 @@ import org.springframework.stereotype.Service;
 @Service
 public class ExportService {
 
+	// tag::export[]
 	@DistributedLock(name = "exports", key = "#customer")
 	public CompletableFuture<String> export(String customer) {
 		// Read the lease here: Lease.current() does not find it on other threads
@@ -19,5 +20,6 @@ public class ExportService {
 			return "Exported " + customer + " with token " + lease.fencingToken().value();
 		});
 	}
+	// end::export[]
 
 }
