@@ -7,7 +7,7 @@
 			checks="FileLength|JavadocPackage|MissingJavadocMethod|MissingJavadocPackage|MissingJavadocType" />
 	<!-- Javadoc is asked of the packages with offered types; elsewhere a comment says why, where that is not obvious -->
 	<suppress checks="MissingJavadocMethod|MissingJavadocType"
-			files="quorumlock.(node|time|testkit|validation|quorum.(acquire|lease|link|queue|session)|election.(campaign|term)|jdbc.(fence|store)|records|redis.connection|shedlock|spring.(?!fencing|integration|observation)\w+)[\\/]" />
+			files="quorumlock.(node|time|testkit|validation|quorum.(acquire|lease|legacy|link|queue|session)|election.(campaign|term)|jdbc.(fence|store)|records|redis.connection|shedlock|spring.(?!fencing|integration|observation)\w+)[\\/]" />
 	<suppress checks="MissingJavadocMethod|MissingJavadocType" files="quorumlock.(status.HolderOrWaiter|internal.StackSpaceCheck).java" />
 	<!-- What the processes of a test print is how they talk to it -->
 	<suppress files="[\\/]src[\\/]test[\\/]" id="console" />

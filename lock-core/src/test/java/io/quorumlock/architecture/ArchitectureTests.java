@@ -26,7 +26,7 @@ class ArchitectureTests {
 
 	/** The packages of the engine, from the top down. */
 	private static final List<String> ENGINE = List.of("engine", "command", "order", "readwrite", "queue", "acquire",
-			"lease", "session", "rollcall", "sync", "link", "settings");
+			"lease", "session", "rollcall", "sync", "link", "legacy", "settings");
 
 	/** Made in one place each, and read by people field by field. */
 	private static final Set<String> REPORTS = Set.of("NodeStatistics", "RoleStatus");

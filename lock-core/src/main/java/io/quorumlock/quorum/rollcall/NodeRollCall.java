@@ -8,6 +8,7 @@ import io.quorumlock.node.MembershipRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.Operation.Intent;
 import io.quorumlock.node.Operation.Report;
+import io.quorumlock.quorum.legacy.ProtocolFlagDelay;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.RestartGuard;
 import io.quorumlock.quorum.rollcall.MembershipState.Outlook;
@@ -83,7 +84,7 @@ final class NodeRollCall {
 		this.thread = thread;
 		this.attentiveAt = thread.nanos();
 		this.membership = new MembershipState(settings, thread.ticker());
-		this.flagDelay = new ProtocolFlagDelay(settings.rules(), thread.ticker());
+		this.flagDelay = new ProtocolFlagDelay(settings.rules().givesUpFlagging(), thread.ticker());
 		this.log = new RollCallLog(link.name(), this.membership, settings, thread.ticker());
 	}
 

@@ -3,6 +3,7 @@ package io.quorumlock.quorum.rollcall;
 import java.time.Duration;
 
 import io.quorumlock.node.MembershipRules;
+import io.quorumlock.quorum.legacy.ProtocolFlagDelay;
 import io.quorumlock.time.Moment;
 import org.jspecify.annotations.Nullable;
 

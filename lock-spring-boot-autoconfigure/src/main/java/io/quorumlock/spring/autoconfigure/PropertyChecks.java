@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.util.Objects;
 
+import io.quorumlock.spring.autoconfigure.legacy.LegacyProperties;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanDefinition;

@@ -89,7 +89,7 @@ class ArchitectureTests {
 	 * Such a package can be read, changed and left out without the rest of the module.
 	 */
 	@ParameterizedTest
-	@ValueSource(strings = { "listener", "datasource", "actuate..", "actuate.console", "reads.jpa" })
+	@ValueSource(strings = { "listener", "datasource..", "actuate..", "actuate.console", "reads.jpa" })
 	void onlyTheWiringDependsOnAnIntegration(String integration) {
 		String leaf = "io.quorumlock.spring." + integration;
 		check(noClasses().that()
@@ -118,7 +118,8 @@ class ArchitectureTests {
 
 	@Test
 	void eachLayerOfJobsUsesOnlyTheLayersBelowIt() {
-		List<String> layers = Stream.of("scheduler", "stored", "timing", "repository", "polling", "run", "item")
+		List<String> layers = Stream
+			.of("legacy", "scheduler", "stored", "timing", "repository", "polling", "run", "item")
 			.map((layer) -> SCHEDULE + "." + layer)
 			.toList();
 		check(classes().that()

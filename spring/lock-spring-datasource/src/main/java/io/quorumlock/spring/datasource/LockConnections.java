@@ -11,6 +11,7 @@ import javax.sql.DataSource;
 import io.quorumlock.jdbc.store.ConnectionName;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.node.set.RegisteredLockManager;
+import io.quorumlock.spring.datasource.legacy.LegacyConnectionSettings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,8 +56,8 @@ public final class LockConnections extends AbstractDataSource {
 	private LockConnections(DataSource dataSource, String prefix, RegisteredLockManager self, Duration timeout,
 			boolean areKept) {
 		DataSourceOrigin origin = DataSourceOrigin.of(dataSource);
-		LegacyConnectionSettings legacy = LegacyConnectionSettings.of(dataSource);
-		LegacyConnectionSettings named = (legacy != null) ? legacy : LegacyConnectionSettings.of(origin.dataSource());
+		LegacyConnectionSettings legacy = legacySettings(dataSource);
+		LegacyConnectionSettings named = (legacy != null) ? legacy : legacySettings(origin.dataSource());
 		ConnectionBorrower borrower = new ConnectionBorrower(dataSource::getConnection);
 		this.probe = new ConnectionBorrower(dataSource::getConnection);
 		this.url = (named != null) ? named.url() : null;
@@ -65,6 +66,16 @@ public final class LockConnections extends AbstractDataSource {
 		this.timeout = timeout;
 		this.areKept = areKept;
 		this.source = new ConnectionSource(dataSource, borrower, prefix, timeout, areKept);
+	}
+
+	@SuppressWarnings("ReferenceEquality")
+	private static @Nullable LegacyConnectionSettings legacySettings(DataSource dataSource) {
+		return LegacyConnectionSettings.of(dataSource, (root) -> {
+			DataSourceOrigin origin = DataSourceOrigin.of(dataSource);
+			return origin.dataSource() == root
+					&& (origin.kind() == DataSourceOrigin.Kind.UNPOOLED || (origin.kind() == DataSourceOrigin.Kind.POOL
+							&& new ReflectiveObject(root).is(UnpooledConnectionOpeners.HIKARI)));
+		});
 	}
 
 	/**

@@ -10,6 +10,7 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.node.set.RegisteredLockManager;
+import io.quorumlock.spring.datasource.legacy.LegacyConnectionSettings;
 import org.jspecify.annotations.Nullable;
 
 /**

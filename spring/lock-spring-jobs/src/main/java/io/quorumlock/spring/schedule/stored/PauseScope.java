@@ -2,6 +2,7 @@ package io.quorumlock.spring.schedule.stored;
 
 import java.time.Instant;
 
+import io.quorumlock.spring.schedule.legacy.LabelInTimestamp;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.IllegalLockKeyException;
+import io.quorumlock.spring.legacy.LegacyArrayKeys;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;
@@ -103,7 +104,7 @@ public final class KeyExpression {
 			String array = ArrayKeys.keyOf(value);
 			if (value != null && array != null) {
 				return new CallKeys(LockName.of(name, array),
-						withLegacyKeys ? ArrayKeys.legacyKeys(value, array) : List.of());
+						withLegacyKeys ? LegacyArrayKeys.of(value, array) : List.of());
 			}
 			boolean several = value instanceof Collection || ObjectUtils.isArray(value);
 			List<String> texts = (value != null && several) ? texts(elements(value)) : List.of(text("", value));

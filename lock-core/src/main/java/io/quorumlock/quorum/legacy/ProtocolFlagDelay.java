@@ -1,4 +1,4 @@
-package io.quorumlock.quorum.rollcall;
+package io.quorumlock.quorum.legacy;
 
 import java.util.concurrent.TimeUnit;
 
@@ -15,9 +15,9 @@ import io.quorumlock.time.Ticker;
  * waited a day for, this instance therefore keeps the node unflagged for as long as it
  * runs.
  */
-final class ProtocolFlagDelay {
+public final class ProtocolFlagDelay {
 
-	private final RollCallRules rules;
+	private final boolean givesUpFlagging;
 
 	private final Ticker ticker;
 
@@ -25,18 +25,18 @@ final class ProtocolFlagDelay {
 
 	private State state = State.NEVER_WAITED;
 
-	ProtocolFlagDelay(RollCallRules rules, Ticker ticker) {
-		this.rules = rules;
+	public ProtocolFlagDelay(boolean givesUpFlagging, Ticker ticker) {
+		this.givesUpFlagging = givesUpFlagging;
 		this.ticker = ticker;
 		this.unflaggedUntil = ticker.nanos();
 	}
 
-	long unflaggedMillis() {
-		return (this.state == State.BROKEN_AGAIN && this.rules.givesUpFlagging()) ? StatusRules.UNFLAGGED_MILLIS
+	public long unflaggedMillis() {
+		return (this.state == State.BROKEN_AGAIN && this.givesUpFlagging) ? StatusRules.UNFLAGGED_MILLIS
 				: TimeUnit.NANOSECONDS.toMillis(Math.max(0, this.unflaggedUntil - this.ticker.nanos()));
 	}
 
-	void heard(Answer.RollCallStatus answer) {
+	public void heard(Answer.RollCallStatus answer) {
 		this.unflaggedUntil = this.ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(answer.unflaggedMillis());
 		boolean waits = answer.unflaggedMillis() > 0;
 		this.state = switch (this.state) {

@@ -1,6 +1,8 @@
-package io.quorumlock.spring.datasource;
+package io.quorumlock.spring.datasource.legacy;
 
 import java.sql.Connection;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -9,6 +11,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Properties;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -39,8 +42,8 @@ import org.springframework.jdbc.datasource.SimpleDriverDataSource;
  * @param statements the statements that were run on a new connection
  * @param isComplete whether the copy had every setting that chooses a schema
  */
-record LegacyConnectionSettings(String url, @Nullable String user, List<String> driverSettings, @Nullable String schema,
-		@Nullable String catalog, List<String> statements, boolean isComplete) {
+public record LegacyConnectionSettings(String url, @Nullable String user, List<String> driverSettings,
+		@Nullable String schema, @Nullable String catalog, List<String> statements, boolean isComplete) {
 
 	private static final String NAME = "(?:\"[^\"]+\"|'[^']+'|`[^`]+`|[\\p{L}\\w$]+)";
 
@@ -68,9 +71,10 @@ record LegacyConnectionSettings(String url, @Nullable String user, List<String> 
 	/**
 	 * Returns the copy, or {@code null} if version 0.3 used the {@code DataSource}
 	 * itself.
+	 * @param hasAllSettings tests whether the object that version 0.3 read has shown it
+	 * every setting that chooses a schema
 	 */
-	@SuppressWarnings("ReferenceEquality")
-	static @Nullable LegacyConnectionSettings of(DataSource dataSource) {
+	public static @Nullable LegacyConnectionSettings of(DataSource dataSource, Predicate<DataSource> hasAllSettings) {
 		try {
 			SimpleDriverDataSource derived = DataSourceBuilder.derivedFrom(dataSource)
 				.type(SimpleDriverDataSource.class)
@@ -90,13 +94,10 @@ record LegacyConnectionSettings(String url, @Nullable String user, List<String> 
 				.flatMap((found) -> (found instanceof Collection<?> several) ? several.stream() : Stream.of(found))
 				.map(String::valueOf)
 				.toList();
-			DataSourceOrigin origin = DataSourceOrigin.of(dataSource);
-			boolean isComplete = origin.dataSource() == root
-					&& (origin.kind() == DataSourceOrigin.Kind.UNPOOLED || (origin.kind() == DataSourceOrigin.Kind.POOL
-							&& new ReflectiveObject(root).is(UnpooledConnectionOpeners.HIKARI)));
 			return new LegacyConnectionSettings(url, derived.getUsername(), settings,
 					setting(pool, String.class, "schema", "defaultSchema").orElse(null),
-					setting(pool, String.class, "catalog", "defaultCatalog").orElse(null), statements, isComplete);
+					setting(pool, String.class, "catalog", "defaultCatalog").orElse(null), statements,
+					hasAllSettings.test(root));
 		}
 		catch (RuntimeException ex) {
 			return null;
@@ -127,13 +128,17 @@ record LegacyConnectionSettings(String url, @Nullable String user, List<String> 
 	}
 
 	/** The schemas in which the copy looked for its tables, in their order. */
-	List<String> schemas(Connection connection, Dialect dialect) throws SQLException {
+	public List<String> schemas(Connection connection, Dialect dialect) throws SQLException {
 		if (dialect != Dialect.POSTGRESQL) {
 			return schemas(dialect, "PUBLIC");
 		}
-		List<String> row = SessionSql.row(connection, DEFAULT_PATH);
-		String owner = Objects.requireNonNullElse(this.user, row.get(1));
-		return schemas(dialect, row.get(0)).stream().map((name) -> name.equals("$user") ? owner : name).toList();
+		try (PreparedStatement statement = connection.prepareStatement(DEFAULT_PATH);
+				ResultSet row = statement.executeQuery()) {
+			boolean found = row.next();
+			String path = Objects.toString(found ? row.getString(1) : null, "");
+			String owner = Objects.requireNonNullElse(this.user, found ? row.getString(2) : "");
+			return schemas(dialect, path).stream().map((name) -> name.equals("$user") ? owner : name).toList();
+		}
 	}
 
 	List<String> schemas(Dialect dialect, String byDefault) {

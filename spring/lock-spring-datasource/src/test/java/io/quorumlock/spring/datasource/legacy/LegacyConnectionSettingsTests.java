@@ -1,4 +1,4 @@
-package io.quorumlock.spring.datasource;
+package io.quorumlock.spring.datasource.legacy;
 
 import java.util.Objects;
 import java.util.stream.Stream;

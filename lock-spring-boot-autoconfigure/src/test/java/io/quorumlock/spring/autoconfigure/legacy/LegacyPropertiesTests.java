@@ -1,9 +1,10 @@
-package io.quorumlock.spring.autoconfigure;
+package io.quorumlock.spring.autoconfigure.legacy;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
+import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockProperties;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
@@ -22,6 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LegacyPropertiesTests {
 
+	private static final String LOGGER = "io.quorumlock.spring.autoconfigure.LegacyProperties";
+
 	private final ApplicationContextRunner runner = new ApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class))
 		.withUserConfiguration(OfRedis.class)
@@ -37,7 +40,7 @@ class LegacyPropertiesTests {
 
 	@Test
 	void oneWarningNamesEachProperty() {
-		try (Warnings warnings = new Warnings(LegacyProperties.class)) {
+		try (Warnings warnings = new Warnings(LOGGER)) {
 			this.runner
 				.withPropertyValues("lock.allow-sentinel=true", "lock.restart-guard-strict=true",
 						"lock.audit.max-records=5", "lock.wait-time=1s")
@@ -52,7 +55,7 @@ class LegacyPropertiesTests {
 
 	@Test
 	void missingAuditTypeIsNotBlamedOnAnEarlierVersion() {
-		try (Warnings warnings = new Warnings(LegacyProperties.class)) {
+		try (Warnings warnings = new Warnings(LOGGER)) {
 			this.runner.withPropertyValues("lock.audit.max-records=5")
 				.run((context) -> assertThat(warnings.messages()).singleElement()
 					.asString()
@@ -63,7 +66,7 @@ class LegacyPropertiesTests {
 
 	@Test
 	void nothingIsSaidAboutPropertiesOfToday() {
-		try (Warnings warnings = new Warnings(LegacyProperties.class)) {
+		try (Warnings warnings = new Warnings(LOGGER)) {
 			this.runner
 				.withPropertyValues("lock.allow-failover=true", "lock.audit.type=none", "lock.audit.max-records=5")
 				.run((context) -> assertThat(warnings.messages()).isEmpty());

@@ -1,4 +1,4 @@
-package io.quorumlock.spring.schedule.stored;
+package io.quorumlock.spring.schedule.legacy;
 
 import java.time.Instant;
 import java.util.Locale;
@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param value the saved value without its label
  * @param label the six digits, or {@code null} if the value had no label
  */
-record LabelInTimestamp(String value, @Nullable String label) {
+public record LabelInTimestamp(String value, @Nullable String label) {
 
 	private static final int LABELS = 1_000_000;
 
@@ -37,19 +37,19 @@ record LabelInTimestamp(String value, @Nullable String label) {
 	private static final String NO_MILLIS = ".000";
 
 	/** Returns the label for a hexadecimal digest. */
-	static String labelOf(String digest) {
+	public static String labelOf(String digest) {
 		return String.format(Locale.ROOT, "%06d", Long.parseLong(digest, 16) % LABELS);
 	}
 
 	/** Adds a label to a value, unless the value does not begin with a timestamp. */
-	static String hide(String label, String value) {
+	public static String hide(String label, String value) {
 		Matcher parts = UNLABELED.matcher(value);
 		return !parts.matches() ? value
 				: parts.group(1) + Objects.requireNonNullElse(parts.group(2), NO_MILLIS) + label + parts.group(3);
 	}
 
 	/** Separates a saved value from its label. */
-	static LabelInTimestamp read(String saved) {
+	public static LabelInTimestamp read(String saved) {
 		Matcher parts = LABELED.matcher(saved);
 		return !parts.matches() ? new LabelInTimestamp(saved, null) : new LabelInTimestamp(
 				parts.group(1) + parts.group(2).replace(NO_MILLIS, "") + parts.group(4), parts.group(3));

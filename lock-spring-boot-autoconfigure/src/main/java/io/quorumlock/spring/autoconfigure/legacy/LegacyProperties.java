@@ -1,4 +1,4 @@
-package io.quorumlock.spring.autoconfigure;
+package io.quorumlock.spring.autoconfigure.legacy;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +17,7 @@ import org.springframework.core.env.MapPropertySource;
  * Keeps renamed properties working under their legacy names, and logs one warning that
  * lists all properties to change. It runs before the properties are bound.
  */
-final class LegacyProperties {
+public final class LegacyProperties {
 
 	private static final String NEW_SERVERS = "A new server is quarantined in the same way as a restarted "
 			+ "server. In tests that start a server, set 'lock.restart-guard' to 0.";
@@ -35,12 +35,13 @@ final class LegacyProperties {
 
 	private static final String AUDIT = "lock.audit";
 
-	private static final Logger logger = LoggerFactory.getLogger(LegacyProperties.class);
+	/** Applications may have set a level for this name. */
+	private static final Logger logger = LoggerFactory.getLogger("io.quorumlock.spring.autoconfigure.LegacyProperties");
 
 	private LegacyProperties() {
 	}
 
-	static void apply(ConfigurableEnvironment environment) {
+	public static void apply(ConfigurableEnvironment environment) {
 		Binder binder = Binder.get(environment);
 		Set<String> advice = new TreeSet<>();
 		Map<String, Object> values = new HashMap<>();

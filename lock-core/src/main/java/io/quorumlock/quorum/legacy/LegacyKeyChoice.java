@@ -1,11 +1,9 @@
-package io.quorumlock.quorum.acquire;
+package io.quorumlock.quorum.legacy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 
 import io.quorumlock.LockName;
-import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
 
 /**
  * Chooses the legacy key, which is the additional key for a request that needs its lock
@@ -17,7 +15,7 @@ import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
  * kind only if that request has no other key left. Only the engine thread uses this
  * class.
  */
-final class LegacyKeyChoice {
+public final class LegacyKeyChoice {
 
 	/**
 	 * Limits how often another caller may snatch a key that was found free. The request
@@ -35,41 +33,42 @@ final class LegacyKeyChoice {
 	private int misses;
 
 	/** Creates a choice that tries the first key first. */
-	LegacyKeyChoice(LockName lock, List<String> keys) {
+	public LegacyKeyChoice(LockName lock, List<String> keys) {
 		this.lock = lock;
 		this.keys = keys;
 		this.chosen = keys.get(0);
 	}
 
 	/** Returns the lock without an additional key. */
-	LockName lock() {
+	public LockName lock() {
 		return this.lock;
 	}
 
 	/** Returns the lock together with the currently chosen key. */
-	LockName chosen() {
+	public LockName chosen() {
 		List<String> all = new ArrayList<>(this.lock.keys());
 		all.add(this.chosen);
 		return new LockName(this.lock.name(), all, this.lock.scope());
 	}
 
-	boolean hasTriesLeft() {
+	public boolean hasTriesLeft() {
 		return this.misses <= this.keys.size() + SPARE_TRIES;
 	}
 
-	/**
-	 * Asks the nodes what is taken, and chooses a free key if there is one. Calls exactly
-	 * one of the consumers.
-	 */
-	void survey(FreeLockFinder finder, Consumer<Obstacle> found, Consumer<AcquireResult> failed) {
+	/** Returns the locks to ask the nodes about: each key, and then the lock itself. */
+	public List<LockName> candidates() {
 		List<LockName> asked = new ArrayList<>();
 		this.keys.forEach((key) -> asked.add(new LockName(this.lock.name(), List.of(key), this.lock.scope())));
 		asked.add(this.lock);
-		finder.find(asked, (free) -> found.accept(choose(free)), failed);
+		return asked;
 	}
 
-	private Obstacle choose(List<FreeLock> free) {
-		List<Integer> freeKeys = free.stream().map(FreeLock::index).filter((i) -> i < this.keys.size()).toList();
+	/**
+	 * Chooses a free key if there is one.
+	 * @param free the indexes of the {@link #candidates()} that are free
+	 */
+	public Obstacle choose(List<Integer> free) {
+		List<Integer> freeKeys = free.stream().filter((i) -> i < this.keys.size()).toList();
 		if (!freeKeys.isEmpty()) {
 			this.chosen = this.keys.get(freeKeys.get(0));
 		}
@@ -85,7 +84,7 @@ final class LegacyKeyChoice {
 	}
 
 	/** What keeps the request from being granted. */
-	enum Obstacle {
+	public enum Obstacle {
 
 		/** There is no obstacle: the lock and the newly chosen key are both free. */
 		NONE,
