@@ -130,6 +130,19 @@
 			<version>${p6spy.version}</version>
 			<scope>test</scope>
 		</dependency>
+		<dependency>
+			<groupId>io.agroal</groupId>
+			<artifactId>agroal-pool</artifactId>
+			<version>${agroal.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.quorumlock</groupId>
+			<artifactId>lock-spring-transactions</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
 	</dependencies>
 
 	<build>

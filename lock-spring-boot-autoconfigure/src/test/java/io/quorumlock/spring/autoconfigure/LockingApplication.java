@@ -21,13 +21,13 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** An application whose locks and counter are in one H2 database, for locks in code. */
-final class LockingApplication implements AutoCloseable {
+public final class LockingApplication implements AutoCloseable {
 
-	final CounterDatabase database = new CounterDatabase();
+	public final CounterDatabase database = new CounterDatabase();
 
-	final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
+	public final AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 
-	LockingApplication(Consumer<AnnotationConfigApplicationContext> beans, String... properties) {
+	public LockingApplication(Consumer<AnnotationConfigApplicationContext> beans, String... properties) {
 		TestPropertyValues.of(this.database.property(), "spring.application.name=shop", "lock.restart-guard=0")
 			.and(properties)
 			.applyTo(this.context);
@@ -37,37 +37,37 @@ final class LockingApplication implements AutoCloseable {
 		this.context.refresh();
 	}
 
-	LockingApplication(String... properties) {
+	public LockingApplication(String... properties) {
 		this((context) -> {
 		}, properties);
 	}
 
-	LockTemplate template() {
+	public LockTemplate template() {
 		return this.context.getBean(LockTemplate.class);
 	}
 
-	QuorumLockManager manager() {
+	public QuorumLockManager manager() {
 		return this.context.getBean(QuorumLockManager.class);
 	}
 
-	JdbcTemplate jdbc() {
+	public JdbcTemplate jdbc() {
 		return new JdbcTemplate(this.context.getBean(DataSource.class));
 	}
 
-	TransactionTemplate transactions() {
+	public TransactionTemplate transactions() {
 		return new TransactionTemplate(this.context.getBean(PlatformTransactionManager.class));
 	}
 
-	void inTransaction(Runnable work) {
+	public void inTransaction(Runnable work) {
 		transactions().executeWithoutResult((status) -> work.run());
 	}
 
 	/** Adds one to the counter, in a transaction. */
-	void add() {
+	public void add() {
 		inTransaction(() -> jdbc().update("update counter set n = n + 1"));
 	}
 
-	Lease acquire(LeaseRequest request) {
+	public Lease acquire(LeaseRequest request) {
 		try {
 			return manager().acquire(request);
 		}
@@ -77,20 +77,20 @@ final class LockingApplication implements AutoCloseable {
 	}
 
 	/** Takes a lock as another thread would. */
-	Lease holdElsewhere(LeaseRequest request) {
+	public Lease holdElsewhere(LeaseRequest request) {
 		return manager().acquireAsync(request).toCompletableFuture().join();
 	}
 
 	/**
 	 * Records a higher token for all locks, as the transaction of a later holder does.
 	 */
-	void overtake() {
+	public void overtake() {
 		assertThat(jdbc().update("update lock_fence set token = token + 1000000000000 where name like '%/%'"))
 			.isPositive();
 	}
 
 	/** Runs a task when a {@code @TransactionalEventListener} would run. */
-	static void afterCompletion(Runnable task) {
+	public static void afterCompletion(Runnable task) {
 		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
 
 			@Override

@@ -23,6 +23,6 @@ import org.springframework.context.annotation.Configuration;
 		TransactionAutoConfiguration.class, TransactionManagerCustomizationAutoConfiguration.class,
 		LockAutoConfiguration.class, RedisLockAutoConfiguration.class, JdbcLockAutoConfiguration.class,
 		TransactionFenceAutoConfiguration.class })
-class TransactionalApplication {
+public class TransactionalApplication {
 
 }

@@ -8,7 +8,6 @@ import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.quorumlock.node.set.RegisteredLockManager;
-import io.quorumlock.spring.datasource.Applications;
 import io.quorumlock.spring.datasource.LockConnections;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;

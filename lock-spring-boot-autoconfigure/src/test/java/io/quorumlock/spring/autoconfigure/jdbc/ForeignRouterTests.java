@@ -11,7 +11,6 @@ import com.baomidou.dynamic.datasource.toolkit.DynamicDataSourceContextHolder;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.jdbc.fence.Fence;
-import io.quorumlock.spring.datasource.Applications;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.transaction.TransactionFence;
 import io.quorumlock.testkit.Await;

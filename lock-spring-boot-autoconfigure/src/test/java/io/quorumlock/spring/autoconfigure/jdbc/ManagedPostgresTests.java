@@ -11,7 +11,6 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.annotation.DistributedLock;
-import io.quorumlock.spring.datasource.Applications;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.ManagedPostgresUser;

@@ -10,7 +10,6 @@ import javax.sql.DataSource;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
-import io.quorumlock.spring.datasource.Applications;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.AutoClose;

@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import javax.sql.DataSource;
 
 import io.quorumlock.annotation.DistributedLock;
-import io.quorumlock.spring.datasource.Applications;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.reads.SessionCacheRefresher;
 import io.quorumlock.testkit.PostgresDatabase;

@@ -55,7 +55,7 @@ class SpringPropertiesInTheManualTests {
 
 	private static Set<String> namesInTheManual() throws IOException {
 		Set<String> names = new TreeSet<>();
-		try (Stream<Path> files = Files.list(Project.ROOT.resolve("src/docs"))) {
+		try (Stream<Path> files = Files.walk(Project.ROOT.resolve("src/docs"))) {
 			// On the page about the architecture, such names are packages
 			for (Path page : files.filter((file) -> file.toString().endsWith(".adoc"))
 				.filter((file) -> !file.endsWith("architecture.adoc"))

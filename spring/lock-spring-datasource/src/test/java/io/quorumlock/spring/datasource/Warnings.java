@@ -13,7 +13,7 @@ import ch.qos.logback.core.AppenderBase;
 import org.slf4j.LoggerFactory;
 
 /** The warnings of the pools while this is open. That of Tomcat does not use SLF4J. */
-final class Warnings implements AutoCloseable {
+public final class Warnings implements AutoCloseable {
 
 	private static final Pattern POOLS = Pattern
 		.compile("com\\.(zaxxer|mchange|alibaba).*|org\\.apache\\.(tomcat|commons).*");
@@ -50,13 +50,13 @@ final class Warnings implements AutoCloseable {
 		}
 	};
 
-	Warnings() {
+	public Warnings() {
 		this.appender.start();
 		this.root.addAppender(this.appender);
 		this.tomcat.addHandler(this.handler);
 	}
 
-	List<String> lines() {
+	public List<String> lines() {
 		return this.lines;
 	}
 

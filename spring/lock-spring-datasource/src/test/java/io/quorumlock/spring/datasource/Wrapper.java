@@ -102,7 +102,7 @@ public enum Wrapper {
 		this.wrap = wrap;
 	}
 
-	boolean isKnown() {
+	public boolean isKnown() {
 		return this.isKnown;
 	}
 
@@ -111,11 +111,11 @@ public enum Wrapper {
 	}
 
 	/** Passes on nothing but the requests for connections. */
-	static class Hiding extends AbstractDataSource {
+	public static class Hiding extends AbstractDataSource {
 
 		private final DataSource target;
 
-		Hiding(DataSource target) {
+		public Hiding(DataSource target) {
 			this.target = target;
 		}
 

@@ -5,9 +5,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.springframework.context.SmartLifecycle;
 
 /** A container whose stop lasts until the test ends it. */
-class FakeContainer implements SmartLifecycle {
+public class FakeContainer implements SmartLifecycle {
 
-	final AtomicInteger starts = new AtomicInteger();
+	public final AtomicInteger starts = new AtomicInteger();
 
 	final AtomicInteger stops = new AtomicInteger();
 
@@ -44,7 +44,7 @@ class FakeContainer implements SmartLifecycle {
 		this.running &= this.ignoresStop;
 	}
 
-	void finishLastMessage() {
+	public void finishLastMessage() {
 		this.callback.run();
 	}
 

@@ -32,7 +32,7 @@ import org.springframework.transaction.support.TransactionTemplate;
  * A database with a schema for each tenant, and one for the fence table. The names of all
  * schemas need quoting.
  */
-final class TenantDatabase {
+public final class TenantDatabase {
 
 	/** The statement with which the connections of a thread choose their tenant. */
 	private final ThreadLocal<String> choice = new ThreadLocal<>();
@@ -49,7 +49,7 @@ final class TenantDatabase {
 
 	private final String shared;
 
-	TenantDatabase(String product, PostgresDatabase postgres) {
+	public TenantDatabase(String product, PostgresDatabase postgres) {
 		this.product = product;
 		this.url = switch (product) {
 			case "postgresql" -> postgres.url();
@@ -169,17 +169,17 @@ final class TenantDatabase {
 	}
 
 	/** The transactions of an instance that has the defaults. */
-	TransactionTemplate fenced(AbstractPlatformTransactionManager manager, DataSource dataSource) {
+	public TransactionTemplate fenced(AbstractPlatformTransactionManager manager, DataSource dataSource) {
 		return fenced(manager, new TransactionFence(new Fence("lock_"), dataSource, (any) -> this.shared,
 				(lock) -> List.of(lock.name()), Ticker.system(), TenantDatabase::never, null));
 	}
 
-	static TransactionTemplate fenced(AbstractPlatformTransactionManager manager, TransactionFence fence) {
+	public static TransactionTemplate fenced(AbstractPlatformTransactionManager manager, TransactionFence fence) {
 		manager.setTransactionExecutionListeners(List.of(new LeaseTransactionListener(() -> fence)));
 		return new TransactionTemplate(manager);
 	}
 
-	static Runnable never(Runnable task) {
+	public static Runnable never(Runnable task) {
 		return () -> {
 		};
 	}
@@ -189,7 +189,7 @@ final class TenantDatabase {
 		});
 	}
 
-	static void locked(LockName lock, long token, TransactionTemplate transactions, Runnable work) {
+	public static void locked(LockName lock, long token, TransactionTemplate transactions, Runnable work) {
 		LeaseScope scope = LeaseScope.open(new SharedLease(transactions, lease(lock, token)));
 		try (scope) {
 			transactions.executeWithoutResult((status) -> work.run());

@@ -5,9 +5,11 @@ import java.lang.annotation.RetentionPolicy;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.scheduling.annotation.Scheduled;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,6 +30,12 @@ class AnnotatedTypesTests {
 	@ValueSource(classes = { Unrelated.class, String.class, int.class })
 	void otherClassesAreRuledOut(Class<?> type) {
 		assertThat(AnnotatedTypes.mayBeAnnotated(type)).isFalse();
+	}
+
+	@Test
+	void jdkProxyIsSearchedThroughItsInterfaces() {
+		Object bean = new ProxyFactory(new Implementation()).getProxy();
+		assertThat(AnnotatedMethods.typesToSearch(bean.getClass())).contains(SpecialTask.class);
 	}
 
 	static class Private {

@@ -20,7 +20,7 @@ import org.springframework.mock.env.MockEnvironment;
 /**
  * Beans whose annotated methods are locked, without a container.
  */
-final class LockedProxies {
+public final class LockedProxies {
 
 	private static final CallObservations UNOBSERVED = new CallObservations(ObservationRegistry.NOOP, null,
 			Ticker.system());
@@ -28,16 +28,16 @@ final class LockedProxies {
 	private LockedProxies() {
 	}
 
-	static <T> T of(LockManager locks, T target) {
+	public static <T> T of(LockManager locks, T target) {
 		return of(locks, target, true);
 	}
 
-	static <T> T of(Supplier<LockManager> locks, T target) {
+	public static <T> T of(Supplier<LockManager> locks, T target) {
 		return proxy(target, true, new LockLeaseSourceResolver(locks, null, new NoJobs(), true),
 				AmbientTransaction.NONE, UNOBSERVED);
 	}
 
-	static <T> T of(LockManager locks, T target, boolean classProxy) {
+	public static <T> T of(LockManager locks, T target, boolean classProxy) {
 		return proxy(target, classProxy, new LockLeaseSourceResolver(() -> locks, null, new NoJobs(), true),
 				AmbientTransaction.NONE, UNOBSERVED);
 	}

@@ -1,7 +1,0 @@
-/**
- * Message listeners in several JVMs on real brokers, while the leader changes and fails.
- */
-@NullMarked
-package io.quorumlock.spring.listener.chaos;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * What a tracing system sees: the work of the application, and none of the library's own
- * requests to the store.
- */
-@NullMarked
-package io.quorumlock.spring.tracing;
-
-import org.jspecify.annotations.NullMarked;
