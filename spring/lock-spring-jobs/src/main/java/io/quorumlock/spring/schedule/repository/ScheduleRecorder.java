@@ -55,9 +55,9 @@ public final class ScheduleRecorder {
 	private final Instant startedAt;
 
 	/**
-	 * Whether this instance has had another schedule, even if the store has lost that.
+	 * Whether this instance knows of an earlier schedule, even if the store has lost it.
 	 */
-	private final boolean isChange;
+	private volatile boolean isChange;
 
 	private final AtomicReference<@Nullable CompletableFuture<ScheduleInForce.Entry>> entry = new AtomicReference<>();
 
@@ -99,11 +99,16 @@ public final class ScheduleRecorder {
 		}
 		String schedule = this.job.isEnabled() ? ShortDigest.of(this.job.signature() + " " + this.lock.lock())
 				: ScheduleInForce.DISABLED;
-		return ScheduleInForce.after(inForce, schedule, this.startedAt,
+		ScheduleInForce result = ScheduleInForce.after(inForce, schedule, this.startedAt,
 				(since) -> this.job.schedules()
 					.stream()
 					.flatMap((each) -> Stream.ofNullable(each.first(since)))
 					.anyMatch((due) -> !due.isAfter(this.startedAt)));
+		if (!result.current().isFirst()) {
+			// If the store loses its data before the save, the next attempt finds no log
+			this.isChange = true;
+		}
+		return result;
 	}
 
 	/**

@@ -122,6 +122,22 @@ class StoreFailureTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void cronThatIsEnabledDuringALossOfDataDoesNotCatchUp() {
+		Instance former = this.deployment.start(Reports.class);
+		this.deployment.runTo("08:11");
+		former.stop();
+		this.deployment.start(Reports.class, "cron=-");
+		this.deployment.runTo("08:25");
+		// The next instance reads the last run, but fails to save its schedule
+		this.deployment.store().refuseSaves(seconds(5));
+		this.deployment.start(Reports.class);
+		this.deployment.runFor(seconds(2));
+		this.deployment.store().crash(seconds(5));
+		this.deployment.runTo("08:31");
+		assertThat(this.deployment.executions()).extracting(Execution::since).containsExactly(at("08:10"), at("08:30"));
+	}
+
+	@Test
 	void laterResumeWinsOverARestoredPause() {
 		List<Instance> instances = this.deployment.start(2, Reports.class);
 		instances.get(0).pause("report");
