@@ -20,7 +20,9 @@ import java.lang.annotation.Target;
  * class and method as the name, as in
  * {@code @JobName("com.example.Catalog.refresh")}.</li>
  * <li>If you rename a job and change its schedule in the same deployment, a job without
- * this annotation keeps its pause, but loses its last run and its history.</li>
+ * this annotation keeps its pause, but loses its last run and its history. The same
+ * happens if you rename the job while its cron expression is disabled, and later enable
+ * it with another expression than before.</li>
  * </ul>
  * <p>
  * On a scheduled method without a lock, the annotation also declares that the method

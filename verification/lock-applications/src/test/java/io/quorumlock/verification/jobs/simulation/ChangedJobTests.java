@@ -82,6 +82,19 @@ class ChangedJobTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void jobThatIsRenamedWhileDisabledKeepsItsLastRunWithItsFormerCron() {
+		Instance former = this.deployment.start(Reports.class);
+		this.deployment.runTo("08:11");
+		former.stop();
+		for (Class<?> jobs : List.of(Reports.class, RenamedReports.class)) {
+			Instance disabled = this.deployment.start(jobs, "cron=-");
+			this.deployment.runFor(minutes(1));
+			disabled.stop();
+		}
+		assertThat(this.deployment.start(RenamedReports.class).status("write").last().dueAt()).isEqualTo(at("08:10"));
+	}
+
+	@Test
 	void renamedClassSharesItsRunsDuringTheRollout() {
 		this.deployment.start(Reports.class, "cron=0 * * * * *");
 		this.deployment.runTo("08:00:30");
