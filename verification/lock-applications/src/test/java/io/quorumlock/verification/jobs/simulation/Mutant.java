@@ -100,7 +100,8 @@ enum Mutant {
 	/** Changes the library, and returns what changes it back. */
 	AutoCloseable apply() throws ClassNotFoundException {
 		String[] names = this.method.split("#", 2);
-		Class<?> type = Class.forName("io.quorumlock.spring.schedule." + names[0]);
+		Class<?> type = names[0].equals("simulation.SimulatedStore") ? SimulatedStore.class
+				: Class.forName("io.quorumlock.spring.schedule." + names[0]);
 		assertThat(type.getDeclaredMethods()).extracting(Method::getName).contains(names[1]);
 		BlockingCalls.install();
 		ClassReloadingStrategy loading = ClassReloadingStrategy.fromInstalledAgent();
