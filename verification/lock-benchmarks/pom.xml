@@ -60,6 +60,10 @@
 			<version>${project.version}</version>
 		</dependency>
 		<dependency>
+			<groupId>io.micrometer</groupId>
+			<artifactId>micrometer-core</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.openjdk.jmh</groupId>
 			<artifactId>jmh-core</artifactId>
 			<version>${jmh.version}</version>
@@ -201,6 +205,7 @@
 				<baseline />
 				<rounds />
 				<seconds />
+				<scale>1</scale>
 				<publish>false</publish>
 			</properties>
 			<build>
@@ -226,6 +231,7 @@
 										<argument>-Dbaseline=${baseline}</argument>
 										<argument>-Drounds=${rounds}</argument>
 										<argument>-Dseconds=${seconds}</argument>
+										<argument>-Dscale=${scale}</argument>
 										<argument>-Dpublish=${publish}</argument>
 										<argument>-Dtarget=${project.build.directory}</argument>
 										<argument>-Dresults=${project.basedir}/results</argument>

@@ -8,6 +8,8 @@ import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.faults.Faults;
 import io.quorumlock.benchmark.footprint.Footprint;
 import io.quorumlock.benchmark.load.Turns;
+import io.quorumlock.benchmark.operation.OperatingCost;
+import io.quorumlock.benchmark.operation.Scale;
 import io.quorumlock.benchmark.overload.Overloads;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
 import io.quorumlock.benchmark.transaction.Transactions;
@@ -70,6 +72,11 @@ final class Benchmarks {
 		else if (workloads.equals(OVERLOAD)) {
 			Overloads.run(Field.selected(), report);
 		}
+		else if (!OperatingCost.selected(workloads).isEmpty()) {
+			for (OperatingCost workload : OperatingCost.selected(workloads)) {
+				workload.run(report);
+			}
+		}
 		else if (everything || !workloads.isEmpty()) {
 			SideBySide.run(workloads, turns(), report);
 		}
@@ -86,21 +93,26 @@ final class Benchmarks {
 			case TRANSACTIONS -> ResultPage.TRANSACTIONS;
 			case "sizes" -> ResultPage.SIZES;
 			case "footprint" -> ResultPage.FOOTPRINT;
-			default -> ResultPage.SIDE_BY_SIDE;
+			default -> OperatingCost.selected(workloads).isEmpty() ? ResultPage.SIDE_BY_SIDE : ResultPage.OPERATION;
 		};
 		Path target = Path.of(property("target", "target")).resolve(page.file());
 		Path published = Path.of(property("results", "verification/lock-benchmarks/results")).resolve(page.file());
 		boolean publish = List.of("", "true").contains(System.getProperty("publish", "false"));
 		Assert.isTrue(!publish || LibraryVersion.baseline().isEmpty(), "Leave out either -Dpublish or -Dbaseline");
+		Assert.isTrue(!publish || Scale.isFull(), "Leave out either -Dpublish or -Dscale");
 		boolean isPartial = workloads.equals(OVERLOAD)
+				|| (page == ResultPage.OPERATION && !workloads.equals("operation"))
 				|| (page == ResultPage.TRANSACTIONS && !property("stores", "").isEmpty())
 				|| (page == ResultPage.SIDE_BY_SIDE && !workloads.isEmpty())
 				|| (workloads.equals("faults") && Field.selected() == Field.MONGODB_AND_ETCD);
 		Report report = new Report(publish ? List.of(target, published) : List.of(target), page.head(),
 				publish && isPartial);
 		report.fact("Processor cores", Integer.toString(Runtime.getRuntime().availableProcessors()));
-		report.fact("Java", Runtime.version().toString());
-		report.fact("Operating system", System.getProperty("os.name") + " " + System.getProperty("os.version"));
+		// The tables of that page come from separate runs
+		if (page != ResultPage.OPERATION) {
+			report.fact("Java", Runtime.version().toString());
+			report.fact("Operating system", System.getProperty("os.name") + " " + System.getProperty("os.version"));
+		}
 		return report;
 	}
 

@@ -2,6 +2,7 @@ package io.quorumlock.benchmark;
 
 import io.quorumlock.benchmark.faults.Faults;
 import io.quorumlock.benchmark.footprint.Footprint;
+import io.quorumlock.benchmark.operation.OperatingCost;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
 import io.quorumlock.benchmark.transaction.Transactions;
 
@@ -16,6 +17,8 @@ enum ResultPage {
 	FAULTS("faults.md", "Locks under faults and overload", " -Dworkloads=faults", Faults.METHOD),
 
 	SIZES("sizes.md", "Large numbers of locks", " -Dworkloads=sizes", Sizes.METHOD),
+
+	OPERATION("operation.md", "The costs of operation", " -Dworkloads=operation", OperatingCost.METHOD),
 
 	FOOTPRINT("footprint.md", "The cost of adding a lock library", " -Dworkloads=footprint", Footprint.METHOD);
 

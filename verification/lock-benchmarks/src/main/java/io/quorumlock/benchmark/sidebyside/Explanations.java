@@ -50,8 +50,7 @@ final class Explanations {
 
 	private static final String PERMITS = """
 			Three threads may hold the lock at a time. Quorum Lock passes a permit from thread to thread within an
-			instance, as it does with an ordinary lock. The second row shows version 0.3, which searches for a free
-			permit in another way. The benchmark builds that version from the Git history.
+			instance, as it does with an ordinary lock.
 			""";
 
 	private static final String READ_WRITE = """

@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.load.Store;
-import io.quorumlock.benchmark.versions.LibraryVersion;
 
 /**
  * The work that each contestant does.
@@ -62,8 +61,6 @@ enum Workload {
 	ETCD_32(Store.ETCD, Access.DISTINCT, 32, false);
 
 	private static final int QUORUM = 5;
-
-	private static final LibraryVersion VERSION_0_3 = LibraryVersion.released("0.3");
 
 	private final Store store;
 
@@ -145,10 +142,7 @@ enum Workload {
 					new Contestant(Library.RAW, QUORUM), redisson, redissonOnFive, registry, shedLock);
 			case PAUSED -> List.of(ours, redisson, registry, shedLock);
 			case ONE_KEY, INSTANCES -> List.of(ours, oursOnFive, registry, redissonOnFive, redisson);
-			// Version 0.3 was the first with permits, and searched for them in another
-			// way
-			case PERMITS -> List.of(ours, new Contestant(Library.QUORUM_LOCK, 1, VERSION_0_3), redisson);
-			case READ_WRITE -> List.of(ours, redisson);
+			case PERMITS, READ_WRITE -> List.of(ours, redisson);
 			// Redisson takes a quarter of an hour to hold as many on five nodes
 			case HELD -> List.of(ours, oursOnFive, registry, redisson);
 		};

@@ -1,4 +1,4 @@
-package io.quorumlock.jdbc.node;
+package io.quorumlock.benchmark.operation;
 
 import java.io.FilterInputStream;
 import java.io.FilterOutputStream;
