@@ -73,15 +73,10 @@ final class FaultResults {
 			In the burst, 5,000 threads asked for 5,000 different locks at the same moment, and a round trip to the
 			store took 30 ms. All libraries had their default settings.
 
-			- On PostgreSQL, Quorum Lock served all calls in %s s. The other libraries need a connection from a pool of
-			  ten for each call. ShedLock took %s s, and %s calls failed. With Spring Integration, %s calls failed, and
-			  with `pg_advisory_lock` %s.
-			- On Redis, Quorum Lock served all calls in %s s, and ShedLock in %s s. Spring Integration took %s s.
-			  Redisson took %s s, and %s calls failed.
-			- On MongoDB, Quorum Lock served all calls in %s s, and ShedLock in %s s.
-			- On etcd, Quorum Lock served all calls in %s s, and in %s s with a round trip of 50 ms. That needs most of
-			  both processors, so calls can exceed the default wait time of 5 s on a busy machine. With etcd's own lock,
-			  the calls could wait for a minute, and all were served in %s s.
+			%s
+			On PostgreSQL, the other libraries need a connection from a pool of ten for each call. On etcd, Quorum Lock
+			needs most of both processors, so calls can exceed the default wait time of 5 s on a busy machine. The
+			calls for etcd's own lock could wait for a minute.
 
 			The kind of machine and the versions were the same as for the failures, and `-Dworkloads=overload`
 			measures only this section.
@@ -125,24 +120,20 @@ final class FaultResults {
 		Table first = this.file.table("Burst" + OVERLOADED);
 		Table second = this.file.table("Burst" + SECOND);
 		Table distant = this.file.table("MongoDB and etcd in a distant burst");
-		return OVERLOAD.formatted(servedAll(first, "Quorum Lock, PostgreSQL"),
-				first.cell("ShedLock, PostgreSQL", DURATION), failed(first, "ShedLock, PostgreSQL"),
-				failed(first, "Spring Integration, PostgreSQL"), failed(first, "`pg_advisory_lock`"),
-				servedAll(first, "Quorum Lock, 1 Redis"), servedAll(first, "ShedLock, Redis"),
-				servedAll(first, "Spring Integration, Redis"), first.cell("Redisson `RLock`", DURATION),
-				failed(first, "Redisson `RLock`"), servedAll(second, "Quorum Lock, MongoDB"),
-				servedAll(second, "ShedLock, MongoDB"), servedAll(second, "Quorum Lock, etcd"),
-				servedAll(distant, "Quorum Lock, etcd"), servedAll(second, "etcd lease"));
+		Stream<List<String>> rows = Stream.of(burst(first, "Quorum Lock, PostgreSQL", ""),
+				burst(first, "ShedLock, PostgreSQL", ""), burst(first, "Spring Integration, PostgreSQL", ""),
+				burst(first, "`pg_advisory_lock`", ""), burst(first, "Quorum Lock, 1 Redis", ""),
+				burst(first, "ShedLock, Redis", ""), burst(first, "Spring Integration, Redis", ""),
+				burst(first, "Redisson `RLock`", ""), burst(second, "Quorum Lock, MongoDB", ""),
+				burst(second, "ShedLock, MongoDB", ""), burst(second, "Quorum Lock, etcd", ""),
+				burst(second, "etcd lease", ""), burst(distant, "Quorum Lock, etcd", ", round trip of 50 ms"));
+		return OVERLOAD.formatted(ResultsPage.table(List.of("Store", "Library", DURATION, FAILED), 2, rows));
 	}
 
-	/** Returns the seconds that a library needed for a burst in which no call failed. */
-	private static String servedAll(Table burst, String row) {
-		ResultsPage.require(burst.cell(row, FAILED).equals("0 of 5,000"), row + " served all 5,000 calls");
-		return burst.cell(row, DURATION);
-	}
-
-	private static String failed(Table burst, String row) {
-		return burst.cell(row, FAILED).replaceFirst(" of .*", "");
+	private static List<String> burst(Table burst, String row, String remark) {
+		Lock lock = LOCKS.stream().filter((each) -> each.row().equals(row)).findFirst().orElseThrow();
+		return List.of(lock.store() + remark, lock.library(), burst.cell(row, DURATION),
+				burst.cell(row, FAILED).replace(" of 5,000", ""));
 	}
 
 	/**

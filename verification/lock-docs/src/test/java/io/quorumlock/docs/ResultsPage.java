@@ -16,10 +16,19 @@ final class ResultsPage {
 
 			<!-- Written by GeneratedPageTests from the results of the benchmarks. Do not edit. -->
 
-			This page compares Quorum Lock with other lock libraries. In each run, the libraries and their servers
-			shared one small virtual machine, whose speed can differ by a factor of two or more between runs. Compare
-			only the figures for the same store and load, and do not expect the same figures in your system. Run the
-			commands in the root of the repository. `verification/lock-benchmarks/README.md` describes what they need.
+			This page first compares Quorum Lock with other lock libraries. It then has the figures for running it:
+			[recovery](#recovery), [sizing](#sizing), [many instances](#many-instances) and [overhead](#overhead).
+
+			In each run, the libraries and their servers shared one virtual machine with two cores, whose speed can
+			differ by a factor of two or more between runs. Compare only the figures for the same store and load, and
+			do not expect the same figures in your system.
+
+			To repeat a measurement, run this command in the root of the repository, with the option that its section
+			names. `verification/lock-benchmarks/README.md` describes what the command needs.
+
+			```
+			mvn -q -pl :lock-benchmarks -am verify -Pbenchmark
+			```
 			""";
 
 	private ResultsPage() {
@@ -27,7 +36,7 @@ final class ResultsPage {
 
 	static String text() {
 		return String.join("\n", INTRODUCTION, TransactionResults.text(), SpeedResults.text(), FaultResults.text(),
-				FootprintResults.text());
+				FootprintResults.text(), RecoveryResults.text(), OperationResults.text());
 	}
 
 	/** Returns a table in Markdown, whose columns after the given number are figures. */
@@ -41,18 +50,15 @@ final class ResultsPage {
 			.collect(Collectors.joining());
 	}
 
-	/** Returns the paragraphs that say how the figures of a section were measured. */
+	/** Returns the paragraph that says how the figures of a section were measured. */
 	static String source(ResultFile file, String versions) {
+		String option = file.command().replaceFirst(".* -Pbenchmark ?", "");
 		return """
 				The machine had %s.
 				The versions were %s.
-
-				`%s` has the method and all figures, and this command measures them:
-
-				```
-				%s
-				```
-				""".formatted(file.machine(), versions, file.path(), file.command());
+				The command needs %s, and `%s` has all figures.
+				""".formatted(file.machine(), versions, option.isEmpty() ? "no option" : "`" + option + "`",
+				file.path());
 	}
 
 	/** Fails if the figures do not support a statement of the page. */

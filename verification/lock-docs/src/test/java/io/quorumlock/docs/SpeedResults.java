@@ -1,9 +1,7 @@
 package io.quorumlock.docs;
 
 import java.util.ArrayList;
-import java.util.DoubleSummaryStatistics;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -24,16 +22,16 @@ final class SpeedResults {
 		.concat(Stream.of(new Load("1 thread", false), new Load("32 threads", false)), LOCAL.stream())
 		.toList();
 
-	private static final Store REDIS = new Store("Redis", "Redis", ", 1 server", ALL,
+	private static final Store REDIS = new Store("Redis", ", 1 server", ALL,
 			List.of("ShedLock", "Redisson", "Spring Integration"));
 
-	private static final Store POSTGRES = new Store("PostgreSQL", "PostgreSQL", "", ALL,
+	private static final Store POSTGRES = new Store("PostgreSQL", "", ALL,
 			List.of("ShedLock", "Spring Integration", "`pg_advisory_lock`"));
 
-	private static final List<Store> OTHERS = List.of(new Store("MariaDB", "MariaDB", "", LOCAL, List.of("ShedLock")),
-			new Store("MongoDB, single server", "a single MongoDB server", "", LOCAL, List.of("ShedLock")),
-			new Store("MongoDB, replica set of three", "a MongoDB replica set", "", LOCAL, List.of("ShedLock")),
-			new Store("etcd, one member", "etcd", "", LOCAL, List.of("jetcd")));
+	private static final List<Store> OTHERS = List.of(new Store("MariaDB", "", LOCAL, List.of("ShedLock")),
+			new Store("MongoDB, single server", "", LOCAL, List.of("ShedLock")),
+			new Store("MongoDB, replica set of three", "", LOCAL, List.of("ShedLock")),
+			new Store("etcd, one member", "", LOCAL, List.of("jetcd")));
 
 	private static final String TEXT = """
 			## The bare lock
@@ -43,15 +41,11 @@ final class SpeedResults {
 			is PostgreSQL's own lock, and jetcd uses etcd's own lock.
 
 			%s
-			%s
 			Two things explain much of the difference. By default, a caller of Quorum Lock does not wait for the store
 			to confirm a release, which saves it a round trip. On a database, Quorum Lock also combines the requests of
 			concurrent callers into one SQL statement.
 
 			The other stores were measured only locally:
-
-			%s
-			Quorum Lock was slower than another library in these cases:
 
 			%s
 			If threads compete for the same lock, Quorum Lock passes it from thread to thread within an instance. With
@@ -81,8 +75,7 @@ final class SpeedResults {
 		Table contended = this.file.table("Redis, 4 instances × 4 threads on one key, loopback");
 		String versions = String.join(", ", this.file.fact("Server"), this.file.fact("Clients"),
 				this.file.fact("MongoDB and etcd"));
-		return TEXT.formatted(table(main, ALL), ratios(REDIS) + ratios(POSTGRES), table(OTHERS, LOCAL),
-				defeats(Stream.concat(main.stream(), OTHERS.stream()).toList()), contended.cell(REDIS.row(OURS), RATE),
+		return TEXT.formatted(table(main, ALL), table(OTHERS, LOCAL), contended.cell(REDIS.row(OURS), RATE),
 				contended.cell(REDIS.row("Spring Integration"), RATE), contended.cell(REDIS.row("Redisson"), RATE),
 				afterPauses(List.of(REDIS, POSTGRES, OTHERS.get(0))), ResultsPage.source(this.file, versions));
 	}
@@ -117,41 +110,6 @@ final class SpeedResults {
 		return ResultsPage.table(columns, 2, rows.stream());
 	}
 
-	/** Returns a sentence with the lowest and the highest ratio to each other library. */
-	private String ratios(Store store) {
-		List<String> parts = new ArrayList<>();
-		for (String peer : store.peers()) {
-			DoubleSummaryStatistics ratios = store.loads()
-				.stream()
-				.mapToDouble((load) -> rate(store, load, OURS) / rate(store, load, peer))
-				.summaryStatistics();
-			parts.add(String.format(Locale.ROOT, "%.1f to %.1f times %s of %s", ratios.getMin(), ratios.getMax(),
-					parts.isEmpty() ? "the rate" : "that", peer));
-		}
-		String last = parts.remove(parts.size() - 1);
-		return "On %s, Quorum Lock reached %s,\nand %s.\n".formatted(store.phrase(), String.join(", ", parts), last);
-	}
-
-	/** Returns a list of all cases in the tables in which another library is faster. */
-	private String defeats(List<Store> stores) {
-		StringBuilder list = new StringBuilder();
-		for (Store store : stores) {
-			for (Load load : store.loads()) {
-				store.peers()
-					.stream()
-					.filter((peer) -> rate(store, load, peer) > rate(store, load, OURS))
-					.forEach((peer) -> list.append("- On %s (%s, %s), %s was faster.\n".formatted(store.phrase(),
-							load.threads(), load.distance(), peer)));
-			}
-		}
-		ResultsPage.require(!list.isEmpty(), "Quorum Lock was slower in these cases");
-		return list.toString();
-	}
-
-	private double rate(Store store, Load load, String library) {
-		return measured(store, load).number(store.row(library), RATE);
-	}
-
 	private Table measured(Store store, Load load) {
 		return this.file.table("%s, %s, distinct keys, %s".formatted(store.name(), load.threads(),
 				load.isLocal() ? "loopback" : "1 ms round trip"));
@@ -161,12 +119,11 @@ final class SpeedResults {
 	 * A store in the tables.
 	 *
 	 * @param name how its headings begin in the result file
-	 * @param phrase its name in a sentence
 	 * @param suffix what follows the name of a library in its rows
 	 * @param loads the loads with which it was measured
 	 * @param peers the other libraries
 	 */
-	private record Store(String name, String phrase, String suffix, List<Load> loads, List<String> peers) {
+	private record Store(String name, String suffix, List<Load> loads, List<String> peers) {
 
 		String row(String library) {
 			return library + this.suffix;

@@ -42,9 +42,6 @@ final class TransactionResults {
 			one for [fencing](guarantees.adoc#fencing), or two on MariaDB. The other libraries were measured without
 			fencing. With the locks in Redis, Quorum Lock fences only if you set `lock.fence-transactions: true`.
 
-			ShedLock was faster with one thread and a local MariaDB, and with the locks in Redis if Quorum Lock
-			fenced. Without fencing, the two were about level on Redis.
-
 			The next table shows the calls per second if 16 threads of two instances all want the same lock, with
 			local servers. ShedLock is missing because its callers cannot wait for a lock.
 
@@ -67,8 +64,6 @@ final class TransactionResults {
 				ResultsPage.require(table.number(ROW_LOCK, SHARE) > table.number(OURS, SHARE), "a row lock is cheaper");
 			}
 		}
-		ResultsPage.require(isShedLockFaster("MariaDB", LOADS.get(2))
-				&& LOADS.stream().allMatch((load) -> isShedLockFaster(REDIS, load)), "ShedLock was faster");
 		String versions = String.join(", ", this.file.fact("Server for PostgreSQL"),
 				this.file.fact("Server for MariaDB"), this.file.fact("Server for Redis"),
 				"Spring Boot " + this.file.fact("Spring Boot"), this.file.fact("Libraries"));
@@ -77,10 +72,6 @@ final class TransactionResults {
 						"1 thread, local", "16 threads, local"), 2, rows(LOADS, SHARE)),
 				ResultsPage.table(List.of("Locks in", "Lock", RATE), 2, rows(List.of(ONE_KEY), RATE)),
 				ResultsPage.source(this.file, versions));
-	}
-
-	private boolean isShedLockFaster(String store, String load) {
-		return table(store, load).number(OURS, "Relative to ShedLock") < 1;
 	}
 
 	/** Returns a row for each store and lock, with a cell for each load. */
