@@ -26,9 +26,9 @@ import org.slf4j.LoggerFactory;
  * in the opposite order. Demanding a fixed order would blame code that sorts ids as
  * numbers.
  * <p>
- * This class is thread-safe. It is not final, so that a measurement can switch it off.
+ * This class is thread-safe.
  */
-public class LockOrder {
+public final class LockOrder {
 
 	/** Keeps one request with many keys from displacing all recent pairs. */
 	private static final int MAX_KEY_PAIRS_OF_REQUEST = 100;

@@ -28,7 +28,7 @@ final class RecoveryResults {
 			They count from the moment at which the server accepted connections again. This test prints them:
 
 			```
-			mvn -q -pl :lock-applications -am test -Dtest=RecoveryTests
+			mvn -q -pl :lock-applications -am test -Dtest=RecoveryTimeTests
 			```
 
 			The time for a replica under the same address comes from the [failure

@@ -70,7 +70,7 @@ class NodeSyncTests {
 		}
 	}
 
-	static boolean areInSync(QuorumLockManager locks) {
+	private static boolean areInSync(QuorumLockManager locks) {
 		return locks.health()
 			.toCompletableFuture()
 			.join()

@@ -464,7 +464,7 @@ class MixedVersionsTests {
 
 	/**
 	 * Leaves the store as after an update, so that the rollback comes within a day. A new
-	 * store would be flagged, which {@code RecoveryMeasurement} covers.
+	 * store would be flagged, which {@code RecoveryTests} covers.
 	 */
 	private void useReleasedEarlier() {
 		start(this.released);

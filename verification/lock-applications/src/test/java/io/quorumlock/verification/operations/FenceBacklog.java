@@ -1,6 +1,5 @@
 package io.quorumlock.verification.operations;
 
-import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -59,10 +58,6 @@ final class FenceBacklog implements AutoCloseable {
 
 	String url() {
 		return this.url;
-	}
-
-	int port() {
-		return URI.create(this.url.substring("jdbc:".length())).getPort();
 	}
 
 	/** Returns whether an old row is still there. The cleanup takes them in order. */

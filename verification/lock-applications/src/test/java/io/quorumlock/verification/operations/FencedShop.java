@@ -35,8 +35,6 @@ final class FencedShop implements AutoCloseable {
 
 	final AtomicLong booked = new AtomicLong();
 
-	final AtomicLong slowestNanos = new AtomicLong();
-
 	private final ConfigurableApplicationContext context;
 
 	private List<CompletableFuture<Void>> threads = List.of();
@@ -63,7 +61,6 @@ final class FencedShop implements AutoCloseable {
 
 	private void repeat(Runnable booking) {
 		while (this.isOpen) {
-			long start = System.nanoTime();
 			try {
 				booking.run();
 				this.booked.incrementAndGet();
@@ -71,7 +68,6 @@ final class FencedShop implements AutoCloseable {
 			catch (RuntimeException ex) {
 				this.failures.add(ex);
 			}
-			this.slowestNanos.accumulateAndGet(System.nanoTime() - start, Math::max);
 			LockSupport.parkNanos(PAUSE_NANOS);
 		}
 	}

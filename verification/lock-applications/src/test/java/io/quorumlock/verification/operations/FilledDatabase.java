@@ -43,7 +43,7 @@ final class FilledDatabase implements FilledStore {
 			this.stop = () -> new JdbcTemplate(new DriverManagerDataSource(url)).execute("shutdown");
 		}
 		else {
-			InstalledServer server = product.equals("mariadb") ? InstalledServer.mariaDb() : InstalledServer.mySql();
+			InstalledServer server = InstalledServer.mariaDb();
 			url = server.url();
 			this.stop = server::close;
 		}

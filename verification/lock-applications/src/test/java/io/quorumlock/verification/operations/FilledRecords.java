@@ -17,7 +17,6 @@ import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.records.node.RecordStore.Page;
 import io.quorumlock.records.node.RecordStore.Write;
 import io.quorumlock.testkit.EtcdServer;
-import io.quorumlock.testkit.MongoReplicaSet;
 import io.quorumlock.testkit.MongoServer;
 import io.quorumlock.testkit.TestTimeouts;
 
@@ -43,17 +42,9 @@ final class FilledRecords implements FilledStore {
 			this.store = new EtcdRecords(settings.withTimeout(TestTimeouts.LIMIT));
 		}
 		else {
-			String uri;
-			if (product.equals("mongodb")) {
-				MongoServer server = MongoServer.start();
-				uri = "mongodb://" + server.address() + "/" + NAMESPACE;
-				this.stop = server::close;
-			}
-			else {
-				MongoReplicaSet set = MongoReplicaSet.start(3);
-				uri = set.uri(NAMESPACE);
-				this.stop = set::close;
-			}
+			MongoServer server = MongoServer.start();
+			String uri = "mongodb://" + server.address() + "/" + NAMESPACE;
+			this.stop = server::close;
 			this.instances = () -> MongoLocks.connect(NAMESPACE, uri);
 			this.store = new MongoRecords(
 					MongoClientSettings.builder().applyConnectionString(new ConnectionString(uri)).build(), NAMESPACE,

@@ -25,9 +25,8 @@ interface FilledStore extends AutoCloseable {
 	/** Starts a server, on which an instance has run. */
 	static FilledStore start(String product) {
 		FilledStore store = switch (product) {
-			case "postgresql", "mariadb", "mysql", "h2" -> new FilledDatabase(product);
-			case "mongodb", "replica-set", "etcd" -> new FilledRecords(product);
-			case "redis" -> new FilledRedis();
+			case "postgresql", "mariadb", "h2" -> new FilledDatabase(product);
+			case "mongodb", "etcd" -> new FilledRecords(product);
 			default -> throw new IllegalArgumentException("Unknown store: " + product);
 		};
 		try (QuorumLockManager first = store.connect()) {

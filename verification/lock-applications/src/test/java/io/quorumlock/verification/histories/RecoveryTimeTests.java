@@ -6,13 +6,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Measures how long instances with the default settings get no lock after their store has
- * lost data. The histories must be safe, but their times are only printed, because they
- * depend on the machine. This class takes about 20 minutes, and runs only if
- * {@code -Dtest} names it.
+ * Instances with the default settings stay safe after their store has lost data, also
+ * beside the releases. The times without a lock are only printed, because they depend on
+ * the machine. The results page quotes them.
  */
 @RealTime
-class RecoveryMeasurement {
+class RecoveryTimeTests {
 
 	private static final String QUICK = ", HEAL, COUNT, WAIT 10000";
 
@@ -22,36 +21,36 @@ class RecoveryMeasurement {
 	@CsvSource({ "REDIS, CRASH", "REDIS, LOSE_DATA", "REDIS, FLUSH", "SENTINEL, FAILOVER", "POSTGRESQL, CRASH",
 			"POSTGRESQL, FAILOVER" })
 	void storeLosesData(StoreKind store, Action loss) throws InterruptedException {
-		measure(store, loss.name(), Run.PRESENT, FixedPlans.THREE_INSTANCES + loss + QUICK);
+		requireSafe(store, loss.name(), Run.PRESENT, FixedPlans.THREE_INSTANCES + loss + QUICK);
 	}
 
 	@Test
 	void threeRedisServersAreRestartedOneAfterTheOther() throws InterruptedException {
-		measure(StoreKind.THREE_REDIS, "in-turn", Run.PRESENT, FixedPlans.THREE_INSTANCES
+		requireSafe(StoreKind.THREE_REDIS, "in-turn", Run.PRESENT, FixedPlans.THREE_INSTANCES
 				+ "LOSE_DATA 0, HEAL, WAIT 10000, LOSE_DATA 1, HEAL, WAIT 10000, LOSE_DATA 2, HEAL, WAIT 10000");
 	}
 
 	@Test
 	void instanceHasJustBeenKilled() throws InterruptedException {
-		measure(StoreKind.REDIS, "after-a-kill", Run.PRESENT,
+		requireSafe(StoreKind.REDIS, "after-a-kill", Run.PRESENT,
 				"START 3, " + FixedPlans.THREE_INSTANCES + "KILL 3, LOSE_DATA" + WHOLE_GUARD);
 	}
 
 	@Test
 	void instanceIsAlone() throws InterruptedException {
-		measure(StoreKind.REDIS, "alone", Run.PRESENT, "START 0, MEASURE, WAIT 4000, LOSE_DATA" + WHOLE_GUARD);
+		requireSafe(StoreKind.REDIS, "alone", Run.PRESENT, "START 0, MEASURE, WAIT 4000, LOSE_DATA" + WHOLE_GUARD);
 	}
 
 	@Test
 	void allInstancesAreKilledBeforeAnotherStarts() throws InterruptedException {
-		measure(StoreKind.REDIS, "all-killed", Run.PRESENT,
+		requireSafe(StoreKind.REDIS, "all-killed", Run.PRESENT,
 				FixedPlans.THREE_INSTANCES + "KILL 0, KILL 1, KILL 2, START 0, WAIT 38000");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "REDIS, 0.2", "REDIS, 0.3", "REDIS, 0.4", "POSTGRESQL, 0.2", "POSTGRESQL, 0.3", "POSTGRESQL, 0.4" })
 	void olderInstanceRunsBeside(StoreKind store, String release) throws InterruptedException {
-		measure(store, "beside", String.join("+", release, Run.PRESENT, Run.PRESENT),
+		requireSafe(store, "beside", String.join("+", release, Run.PRESENT, Run.PRESENT),
 				"START 0, MEASURE, START 1, START 2, MEASURE, WAIT 4000, CRASH" + WHOLE_GUARD);
 	}
 
@@ -60,7 +59,7 @@ class RecoveryMeasurement {
 	@CsvSource({ "REDIS, 0.5", "REDIS, 1.0-rc1", "POSTGRESQL, 0.5", "POSTGRESQL, 1.0-rc1", "REDIS, 1.0-rc2",
 			"POSTGRESQL, 1.0-rc2" })
 	void instanceWithTheSameRollCallRunsBeside(StoreKind store, String release) throws InterruptedException {
-		measure(store, "beside", String.join("+", release, Run.PRESENT, Run.PRESENT),
+		requireSafe(store, "beside", String.join("+", release, Run.PRESENT, Run.PRESENT),
 				FixedPlans.THREE_INSTANCES + "CRASH" + QUICK);
 	}
 
@@ -68,11 +67,11 @@ class RecoveryMeasurement {
 	@ParameterizedTest
 	@CsvSource({ "REDIS, 0.2", "REDIS, 0.3", "REDIS, 0.4", "POSTGRESQL, 0.2", "POSTGRESQL, 0.3", "POSTGRESQL, 0.4" })
 	void olderInstanceJoinsAFlaggedStore(StoreKind store, String release) throws InterruptedException {
-		measure(store, "sealed", String.join("+", Run.PRESENT, Run.PRESENT, Run.PRESENT, release),
+		requireSafe(store, "sealed", String.join("+", Run.PRESENT, Run.PRESENT, Run.PRESENT, release),
 				FixedPlans.THREE_INSTANCES + "CRASH, HEAL, MEASURE, START 3, WAIT 38000");
 	}
 
-	private static void measure(StoreKind store, String event, String versions, String steps)
+	private static void requireSafe(StoreKind store, String event, String versions, String steps)
 			throws InterruptedException {
 		Judge.requireSafe("recovery-" + store + "-" + event, Plan.of(store, steps), versions);
 	}
