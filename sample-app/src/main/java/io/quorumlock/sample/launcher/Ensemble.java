@@ -131,7 +131,7 @@ final class Ensemble implements Machinery, AutoCloseable {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void startInstance(String name) {
-		ChildJvm instance = ChildJvm.start(name, command(name), (line) -> {
+		ChildJvm instance = command(name).start(name, (line) -> {
 			ReportLine.read(line)
 				.ifPresentOrElse((report) -> room().told(name, report), () -> Console.print(name + " │ " + line));
 			return true;
@@ -141,7 +141,7 @@ final class Ensemble implements Machinery, AutoCloseable {
 		instance.onExit().thenAccept((exitCode) -> instanceEnded(name, exitCode));
 	}
 
-	private ProcessBuilder command(String name) {
+	private ChildJvm.Builder command(String name) {
 		List<String> options = new ArrayList<>(ChildJvm.SMALL);
 		// Files that a killed instance leaves there are deleted with all others
 		options.add("-Djava.io.tmpdir=" + this.directory);
@@ -149,14 +149,16 @@ final class Ensemble implements Machinery, AutoCloseable {
 			// Netty and Tomcat use features that these JDKs warn of
 			options.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
 		}
-		ProcessBuilder command = ChildJvm.command(InstanceMain.class, options).redirectErrorStream(true);
-		command.command().addAll(this.settings.arguments());
+		ChildJvm.Builder command = ChildJvm.of(InstanceMain.class)
+			.options(options)
+			.arguments(this.settings.arguments())
+			.errorsAsOutput();
 		Map<String, String> properties = stores();
 		properties.put("lock.instance-id", name);
 		properties.put("server.port", Integer.toString(this.settings.httpPort(name)));
 		// As environment variables, so that no list of processes shows the password
-		properties.forEach((property, value) -> command.environment()
-			.put(property.replace('.', '_').replace("-", "").toUpperCase(Locale.ROOT), value));
+		properties.forEach((property, value) -> command
+			.environment(property.replace('.', '_').replace("-", "").toUpperCase(Locale.ROOT), value));
 		return command;
 	}
 

@@ -23,12 +23,13 @@ public final class LauncherProcess implements AutoCloseable {
 	}
 
 	LauncherProcess(Path directory, List<String> jvmOptions, String... args) {
-		List<String> options = new ArrayList<>(ChildJvm.QUICK);
-		options.addAll(jvmOptions);
-		options.add("-Djava.io.tmpdir=" + directory);
-		ProcessBuilder command = ChildJvm.command(SampleLauncher.class, options).redirectErrorStream(true);
-		command.command().addAll(List.of(args));
-		this.jvm = ChildJvm.start("launcher", command);
+		this.jvm = ChildJvm.of(SampleLauncher.class)
+			.options(ChildJvm.QUICK)
+			.options(jvmOptions)
+			.options("-Djava.io.tmpdir=" + directory)
+			.arguments(args)
+			.errorsAsOutput()
+			.start("launcher");
 	}
 
 	/**

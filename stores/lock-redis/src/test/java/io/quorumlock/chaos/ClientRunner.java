@@ -1,6 +1,7 @@
 package io.quorumlock.chaos;
 
 import java.lang.ProcessBuilder.Redirect;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.quorumlock.testkit.ChildJvm;
@@ -46,12 +47,11 @@ final class ClientRunner implements AutoCloseable {
 	}
 
 	void launch() {
-		ProcessBuilder command = ChildJvm.command(ChaosClient.class, ChildJvm.SMALL)
-			.redirectError(Redirect.appendTo(this.run.log(id()).toFile()));
-		if (this.ownNetwork) {
-			command.command().addAll(0, NetworkNamespace.PREFIX);
-		}
-		this.jvm = ChildJvm.start(id(), command, this::stumbled);
+		this.jvm = ChildJvm.of(ChaosClient.class)
+			.options(ChildJvm.SMALL)
+			.wrappedIn(this.ownNetwork ? NetworkNamespace.PREFIX : List.of())
+			.errorsTo(Redirect.appendTo(this.run.log(id()).toFile()))
+			.start(id(), this::stumbled);
 		this.jvm.expect(ChaosClient.UP);
 		String host = "127.0.0.1";
 		if (this.ownNetwork) {

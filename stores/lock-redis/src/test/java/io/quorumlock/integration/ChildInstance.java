@@ -26,7 +26,7 @@ final class ChildInstance {
 	 * Starts a JVM, without waiting for it, that is not connected yet.
 	 */
 	static ChildJvm launch(String id) {
-		return ChildJvm.start(id, ChildJvm.command(ChildInstance.class, ChildJvm.SMALL));
+		return ChildJvm.of(ChildInstance.class).options(ChildJvm.SMALL).start(id);
 	}
 
 	static ChildJvm start(InstanceSettings settings) {

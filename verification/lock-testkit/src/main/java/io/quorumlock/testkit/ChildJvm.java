@@ -4,8 +4,10 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -15,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 /**
- * Another JVM on the class path of this one, which is told what to do on its standard
+ * Starts, reads, signals and stops another JVM, which is told what to do on its standard
  * input and answers on its standard output, line by line. Its main class has to return
  * when its input ends, so that no process is left behind if this JVM is killed.
  */
@@ -29,6 +31,10 @@ public final class ChildJvm implements AutoCloseable {
 
 	/** JVM options for a quick start and little memory. */
 	public static final List<String> SMALL = quickOptionsAnd("-Xmx128m");
+
+	/** JVM options that shorten the start further, because no class is verified. */
+	public static final List<String> UNVERIFIED = List.of("-XX:+UnlockDiagnosticVMOptions",
+			"-XX:-BytecodeVerificationRemote");
 
 	private final String name;
 
@@ -59,47 +65,21 @@ public final class ChildJvm implements AutoCloseable {
 	}
 
 	/**
-	 * Prepares the command. Arguments of the main class can be added to it.
+	 * Begins to describe a JVM.
 	 * @param mainClass what to run
-	 * @param options options of the JVM
-	 * @return the builder of the process
+	 * @return the builder
 	 */
-	public static ProcessBuilder command(Class<?> mainClass, List<String> options) {
-		List<String> command = new ArrayList<>();
-		command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-		command.addAll(options);
-		command.add(mainClass.getName());
-		ProcessBuilder builder = new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT);
-		// Not an argument, so that a list of processes stays readable
-		builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));
-		return builder;
+	public static Builder of(Class<?> mainClass) {
+		return of(mainClass.getName());
 	}
 
 	/**
-	 * Starts a JVM without waiting for it.
-	 * @param name its name in messages
-	 * @param command the command
-	 * @return the JVM
+	 * Begins to describe a JVM whose main class is on another class path.
+	 * @param mainClass the name of the class
+	 * @return the builder
 	 */
-	public static ChildJvm start(String name, ProcessBuilder command) {
-		return start(name, command, (line) -> false);
-	}
-
-	/**
-	 * Starts a JVM without waiting for it.
-	 * @param name its name in messages
-	 * @param command the command
-	 * @param listener called with each line, on a thread of its own; returns {@code true}
-	 * if the line is not a reply
-	 * @return the JVM
-	 */
-	public static ChildJvm start(String name, ProcessBuilder command, Predicate<String> listener) {
-		try {
-			return new ChildJvm(name, command.start(), listener);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+	public static Builder of(String mainClass) {
+		return new Builder(mainClass);
 	}
 
 	private void read(Predicate<String> listener) {
@@ -124,6 +104,14 @@ public final class ChildJvm implements AutoCloseable {
 	 */
 	public long pid() {
 		return this.process.pid();
+	}
+
+	/**
+	 * The processor time that the process has used.
+	 * @return the time, or zero if the process has ended
+	 */
+	public Duration processorTime() {
+		return this.process.info().totalCpuDuration().orElse(Duration.ZERO);
 	}
 
 	/**
@@ -210,6 +198,15 @@ public final class ChildJvm implements AutoCloseable {
 	}
 
 	/**
+	 * Kills the process if it still runs, and waits until the listener gets no more
+	 * lines.
+	 */
+	public void discard() {
+		kill();
+		this.exit.join();
+	}
+
+	/**
 	 * Ends the input of the process, which then ends by itself.
 	 */
 	public void stop() {
@@ -233,6 +230,115 @@ public final class ChildJvm implements AutoCloseable {
 			kill();
 			Thread.currentThread().interrupt();
 		}
+	}
+
+	/**
+	 * Describes a JVM, and can start it several times. By default, the JVM has the class
+	 * path and the standard error of this one.
+	 */
+	public static final class Builder {
+
+		private final ProcessBuilder process = new ProcessBuilder().redirectError(Redirect.INHERIT);
+
+		private final List<String> options = new ArrayList<>();
+
+		private final List<String> arguments = new ArrayList<>();
+
+		private final String mainClass;
+
+		private List<String> wrapper = List.of();
+
+		private Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+
+		private Builder(String mainClass) {
+			this.mainClass = mainClass;
+			classPath(System.getProperty("java.class.path"));
+		}
+
+		public Builder options(String... options) {
+			return options(List.of(options));
+		}
+
+		/** Adds options of the JVM. */
+		public Builder options(List<String> options) {
+			this.options.addAll(options);
+			return this;
+		}
+
+		public Builder arguments(String... arguments) {
+			return arguments(List.of(arguments));
+		}
+
+		/** Adds arguments of the main class. */
+		public Builder arguments(List<String> arguments) {
+			this.arguments.addAll(arguments);
+			return this;
+		}
+
+		/** Adds properties of Spring Boot, each in the form {@code name=value}. */
+		public Builder properties(List<String> properties) {
+			return arguments(properties.stream().map("--"::concat).toList());
+		}
+
+		/** Sets the class path as a variable, which keeps lists of processes short. */
+		public Builder classPath(String classPath) {
+			return environment("CLASSPATH", classPath);
+		}
+
+		public Builder environment(String name, String value) {
+			this.process.environment().put(name, value);
+			return this;
+		}
+
+		public Builder errorsTo(Redirect destination) {
+			this.process.redirectError(destination);
+			return this;
+		}
+
+		/** Treats the lines of the standard error like those of the output. */
+		public Builder errorsAsOutput() {
+			this.process.redirectErrorStream(true);
+			return this;
+		}
+
+		/** Replaces the program {@code java} of this JVM. */
+		public Builder java(Path program) {
+			this.java = program;
+			return this;
+		}
+
+		/** Lets another command, such as {@code unshare}, run the JVM. */
+		public Builder wrappedIn(List<String> command) {
+			this.wrapper = command;
+			return this;
+		}
+
+		/** Starts a JVM whose lines are all replies, without waiting for it. */
+		public ChildJvm start(String name) {
+			return start(name, (line) -> false);
+		}
+
+		/**
+		 * Starts the JVM without waiting for it.
+		 * @param name its name in messages
+		 * @param listener called with each line, on a thread of its own; returns
+		 * {@code true} if the line is not a reply
+		 * @return the JVM
+		 */
+		public ChildJvm start(String name, Predicate<String> listener) {
+			List<String> command = new ArrayList<>(this.wrapper);
+			command.add(this.java.toString());
+			command.addAll(this.options);
+			command.add(this.mainClass);
+			command.addAll(this.arguments);
+			try {
+				return new ChildJvm(name, this.process.command(command).start(), listener);
+			}
+			catch (IOException ex) {
+				throw new UncheckedIOException(ex);
+			}
+		}
+
 	}
 
 }

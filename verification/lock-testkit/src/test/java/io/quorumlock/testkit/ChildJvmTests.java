@@ -61,7 +61,7 @@ class ChildJvmTests {
 	}
 
 	private static ChildJvm start() {
-		return ChildJvm.start("child", ChildJvm.command(Child.class, ChildJvm.SMALL));
+		return ChildJvm.of(Child.class).options(ChildJvm.SMALL).start("child");
 	}
 
 	static final class Child {

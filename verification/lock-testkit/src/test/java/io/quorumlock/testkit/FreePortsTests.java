@@ -17,7 +17,7 @@ class FreePortsTests {
 	@Test
 	void anotherJvmDoesNotGetAPortOnWhichNoServerListensYet() {
 		int port = FreePorts.next();
-		try (ChildJvm child = ChildJvm.start("child", ChildJvm.command(Child.class, ChildJvm.SMALL))) {
+		try (ChildJvm child = ChildJvm.of(Child.class).options(ChildJvm.SMALL).start("child")) {
 			assertThat(child.ask(Integer.toString(port))).isEqualTo("false");
 		}
 		assertThat(FreePorts.take(port)).isTrue();

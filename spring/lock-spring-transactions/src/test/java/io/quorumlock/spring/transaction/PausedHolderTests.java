@@ -48,10 +48,11 @@ class PausedHolderTests {
 				new Fence("lock_").createTable(connection);
 			}
 			for (int i = 0; i < INSTANCES; i++) {
-				ProcessBuilder command = ChildJvm.command(Depositor.class, ChildJvm.SMALL);
-				command.command().addAll(List.of(database.url(), "" + i, "" + fenced));
-				command.command().addAll((redis != null) ? redis.uris() : List.of());
-				instances.add(ChildJvm.start("instance-" + i, command));
+				instances.add(ChildJvm.of(Depositor.class)
+					.options(ChildJvm.SMALL)
+					.arguments(database.url(), "" + i, "" + fenced)
+					.arguments((redis != null) ? redis.uris() : List.of())
+					.start("instance-" + i));
 			}
 			instances.forEach(ChildJvm::reply);
 			int paused = 0;

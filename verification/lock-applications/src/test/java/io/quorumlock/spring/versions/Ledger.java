@@ -32,12 +32,12 @@ final class Ledger {
 		reset();
 	}
 
-	VersionJvm present() {
-		return VersionJvm.present(this.number, this::isReport);
+	CounterInstance present() {
+		return CounterInstance.present(this.number, this::isReport);
 	}
 
-	VersionJvm released(String version) throws IOException, InterruptedException {
-		return VersionJvm.released(version, this.number, this::isReport);
+	CounterInstance released(String version) throws IOException, InterruptedException {
+		return CounterInstance.released(version, this.number, this::isReport);
 	}
 
 	private boolean isReport(String line) {
@@ -50,15 +50,15 @@ final class Ledger {
 		Files.write(this.number, new byte[Long.BYTES]);
 	}
 
-	void add(VersionJvm... instances) {
+	void add(CounterInstance... instances) {
 		addWhile(() -> {
 		}, instances);
 	}
 
-	void addWhile(Runnable meanwhile, VersionJvm... instances) {
+	void addWhile(Runnable meanwhile, CounterInstance... instances) {
 		Arrays.stream(instances).forEach((instance) -> instance.begin("add " + TIMES));
 		meanwhile.run();
-		Arrays.stream(instances).forEach(VersionJvm::awaitDone);
+		Arrays.stream(instances).forEach(CounterInstance::awaitDone);
 		this.added += instances.length * TIMES;
 	}
 

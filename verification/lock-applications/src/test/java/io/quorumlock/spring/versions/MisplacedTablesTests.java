@@ -52,7 +52,8 @@ class MisplacedTablesTests {
 
 	@BeforeAll
 	static void loadRelease() throws Exception {
-		released = new URLClassLoader(new URL[] { VersionJvm.jar("0.3").toUri().toURL() }, Pool.class.getClassLoader());
+		released = new URLClassLoader(new URL[] { ReleasedJars.jar("0.3").toUri().toURL() },
+				Pool.class.getClassLoader());
 	}
 
 	@AfterAll

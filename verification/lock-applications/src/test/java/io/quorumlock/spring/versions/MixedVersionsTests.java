@@ -50,15 +50,15 @@ class MixedVersionsTests {
 	/** Longer than the two seconds before which no quarantine ends early. */
 	private static final Duration TIME_FOR_AN_EARLY_END = Duration.ofSeconds(3);
 
-	private static final Map<String, VersionJvm> releases = new HashMap<>();
+	private static final Map<String, CounterInstance> releases = new HashMap<>();
 
 	private static final Map<Product, Store> stores = new EnumMap<>(Product.class);
 
 	private static Ledger ledger;
 
-	private static VersionJvm present;
+	private static CounterInstance present;
 
-	private VersionJvm released;
+	private CounterInstance released;
 
 	private String name;
 
@@ -73,7 +73,7 @@ class MixedVersionsTests {
 	@AfterAll
 	static void stopAll() {
 		present.close();
-		releases.values().forEach(VersionJvm::close);
+		releases.values().forEach(CounterInstance::close);
 		stores.values().forEach(Store::close);
 	}
 
@@ -106,8 +106,8 @@ class MixedVersionsTests {
 	void releasedCanLoadNoClassOfThePresentLibrary(String release) throws Exception {
 		Stream<Path> sources = Stream.of(jvmOf(release).ask("code-sources").split(" "))
 			.map((url) -> Path.of(URI.create(url.replaceAll("^jar:|!?/" + CounterApplication.PACKAGE + "$", ""))));
-		assertThat(sources).containsOnly(VersionJvm.jar(release).toRealPath(),
-				VersionJvm.location(CounterApplication.class), VersionJvm.location(Await.class));
+		assertThat(sources).containsOnly(ReleasedJars.jar(release).toRealPath(),
+				ReleasedJars.location(CounterApplication.class), ReleasedJars.location(Await.class));
 	}
 
 	@ParameterizedTest
@@ -166,7 +166,7 @@ class MixedVersionsTests {
 		}
 	}
 
-	private static void assertSecondSeesWhatFirstDid(VersionJvm first, VersionJvm second) {
+	private static void assertSecondSeesWhatFirstDid(CounterInstance first, CounterInstance second) {
 		first.run("catalog refresh 2 apple pear");
 		second.run("catalog refresh 1 apple pear plum");
 		assertThat(first.ask("catalog work")).isEqualTo("[apple, pear]");
@@ -225,7 +225,8 @@ class MixedVersionsTests {
 		present.run("stop");
 	}
 
-	private static void assertReadersShareAndWriterExcludes(VersionJvm first, VersionJvm second, String lock) {
+	private static void assertReadersShareAndWriterExcludes(CounterInstance first, CounterInstance second,
+			String lock) {
 		first.run("archive take SHARED " + lock);
 		second.run("archive take SHARED " + lock);
 		second.run("archive release");
@@ -244,10 +245,10 @@ class MixedVersionsTests {
 	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL", "1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc2, REDIS",
 			"1.0-rc2, POSTGRESQL" })
 	void releasedAndPresentAnswerTheSameRollCall(String release, Product product) throws Exception {
-		VersionJvm former = jvmOf(release);
+		CounterInstance former = jvmOf(release);
 		try (Store store = Store.startFlaggable(product)) {
 			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
-			for (VersionJvm version : List.of(former, present)) {
+			for (CounterInstance version : List.of(former, present)) {
 				start(version);
 				version.run("vault await-known");
 			}
@@ -272,7 +273,7 @@ class MixedVersionsTests {
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.5, REDIS", "0.5, POSTGRESQL", "1.0-rc1, REDIS",
 			"1.0-rc1, POSTGRESQL", "1.0-rc2, REDIS", "1.0-rc2, POSTGRESQL" })
 	void updateOfAFlaggedStoreCausesNoQuarantine(String release, Product product) throws Exception {
-		VersionJvm former = jvmOf(release);
+		CounterInstance former = jvmOf(release);
 		try (Store store = Store.startFlaggable(product)) {
 			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
 			start(former);
@@ -296,10 +297,10 @@ class MixedVersionsTests {
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL" })
 	@Tag("slow")
 	void releaseEndsNoQuarantineEarlyBesideAKnownInstance(String release, Product product) throws Exception {
-		VersionJvm former = jvmOf(release);
+		CounterInstance former = jvmOf(release);
 		try (Store store = Store.startFlaggable(product)) {
 			this.properties = store.arguments(Vault.ARGUMENT, "--lock.leader.retry-interval=100ms");
-			for (VersionJvm version : List.of(former, present)) {
+			for (CounterInstance version : List.of(former, present)) {
 				start(version);
 				version.run("vault await-known");
 			}
@@ -316,7 +317,7 @@ class MixedVersionsTests {
 		}
 	}
 
-	private static void assertQuarantineLasts(VersionJvm version) {
+	private static void assertQuarantineLasts(CounterInstance version) {
 		Await.sparinglyUntil("the quarantine is known", () -> version.ask("vault health").contains("roll"));
 		long begin = System.nanoTime();
 		Await.sparinglyUntil("an early end would have come", () -> {
@@ -353,7 +354,7 @@ class MixedVersionsTests {
 		present.run("stop");
 	}
 
-	private static long open(VersionJvm version, String how, String key) {
+	private static long open(CounterInstance version, String how, String key) {
 		String answer = version.ask("documents " + how + " " + key);
 		assertThat(answer).as(key).containsOnlyDigits();
 		return Long.parseLong(answer);
@@ -385,8 +386,8 @@ class MixedVersionsTests {
 	void commandReachesTheLeaderOfTheOtherVersion(String release, Product product) throws Exception {
 		for (boolean releasedLeads : List.of(true, false)) {
 			use(release, product, releasedLeads ? "to_released" : "to_present");
-			VersionJvm leader = releasedLeads ? this.released : present;
-			VersionJvm follower = releasedLeads ? present : this.released;
+			CounterInstance leader = releasedLeads ? this.released : present;
+			CounterInstance follower = releasedLeads ? present : this.released;
 			start(leader);
 			ledger.add(leader);
 			leader.run("lead");
@@ -417,7 +418,7 @@ class MixedVersionsTests {
 	@Test
 	void version01AndPresentRefuseEachOther() throws Exception {
 		use("0.1", Product.REDIS, "former");
-		VersionJvm former = this.released;
+		CounterInstance former = this.released;
 		start(former);
 		ledger.add(former);
 		start(present);
@@ -443,7 +444,7 @@ class MixedVersionsTests {
 		this.released.run("stop");
 	}
 
-	private static VersionJvm jvmOf(String release) throws IOException, InterruptedException {
+	private static CounterInstance jvmOf(String release) throws IOException, InterruptedException {
 		if (!releases.containsKey(release)) {
 			releases.put(release, ledger.released(release));
 		}
@@ -472,11 +473,11 @@ class MixedVersionsTests {
 		this.released.run("stop");
 	}
 
-	private void start(VersionJvm version) {
+	private void start(CounterInstance version) {
 		version.run("start " + String.join(" ", this.properties) + " --lock.instance-id=" + id(version));
 	}
 
-	private static String id(VersionJvm version) {
+	private static String id(CounterInstance version) {
 		return (version == present) ? "present" : "released";
 	}
 
@@ -491,7 +492,7 @@ class MixedVersionsTests {
 		while (System.nanoTime() - begin < LENGTH.dividedBy(2L * pairs().size()).toNanos());
 	}
 
-	private void restart(VersionJvm version, VersionJvm other) {
+	private void restart(CounterInstance version, CounterInstance other) {
 		ledger.addWhile(() -> version.run("stop"), other);
 		other.run("lead");
 		ledger.addWhile(() -> start(version), other);

@@ -37,7 +37,7 @@ class MovingTests {
 
 	private static Ledger ledger;
 
-	private static VersionJvm[] instances;
+	private static CounterInstance[] instances;
 
 	private String namespace;
 
@@ -46,12 +46,12 @@ class MovingTests {
 		postgres = PostgresDatabase.create();
 		redis = RedisServer.shared();
 		ledger = new Ledger(folder);
-		instances = Stream.generate(ledger::present).limit(LENGTH.isZero() ? 2 : 4).toArray(VersionJvm[]::new);
+		instances = Stream.generate(ledger::present).limit(LENGTH.isZero() ? 2 : 4).toArray(CounterInstance[]::new);
 	}
 
 	@AfterAll
 	static void stopAll() {
-		Arrays.stream(instances).forEach(VersionJvm::close);
+		Arrays.stream(instances).forEach(CounterInstance::close);
 		postgres.close();
 		redis.close();
 	}
@@ -82,11 +82,11 @@ class MovingTests {
 		ledger.check("To Redis and back");
 	}
 
-	private void replace(VersionJvm instance, String nodes) {
+	private void replace(CounterInstance instance, String nodes) {
 		ledger.addWhile(() -> {
 			instance.run("stop");
 			instance.run(start(cache(), "--lock.nodes=" + nodes));
-		}, Arrays.stream(instances).filter((other) -> other != instance).toArray(VersionJvm[]::new));
+		}, Arrays.stream(instances).filter((other) -> other != instance).toArray(CounterInstance[]::new));
 	}
 
 	@Test
@@ -107,7 +107,7 @@ class MovingTests {
 	@Test
 	void version02IsFoundInEitherStore() throws Exception {
 		String tables = "--lock.jdbc.table-prefix=released_";
-		try (VersionJvm released = ledger.released("0.2")) {
+		try (CounterInstance released = ledger.released("0.2")) {
 			released.run(start(tables));
 			ledger.add(released);
 			released.run("lead");

@@ -72,7 +72,7 @@ class SavedStateSurvivesTests {
 	@Test
 	void stateOfVersion04SurvivesAfterAnUpgradeAndARollback(@TempDir Path folder) throws Exception {
 		try (PostgresServer server = PostgresServer.start();
-				VersionJvm release = VersionJvm.released("0.4", folder.resolve("number"),
+				CounterInstance release = CounterInstance.released("0.4", folder.resolve("number"),
 						CounterApplication.Job.RUN::equals)) {
 			String startRelease = "start " + String.join(" ", arguments(server.url(), "first"));
 			release.run(startRelease);
@@ -82,7 +82,8 @@ class SavedStateSurvivesTests {
 			release.kill();
 			crash(server);
 			assertRemembered(server.url());
-			try (VersionJvm rolledBack = VersionJvm.released("0.4", folder.resolve("number"), (line) -> false)) {
+			try (CounterInstance rolledBack = CounterInstance.released("0.4", folder.resolve("number"),
+					(line) -> false)) {
 				rolledBack.run(startRelease);
 				assertThat(rolledBack.ask("catalog paused-by")).isEqualTo("first");
 				rolledBack.run("catalog resume");

@@ -28,7 +28,7 @@ class StoredStateRecorder {
 	@EnumSource
 	void record(Product product, @TempDir Path folder) throws Exception {
 		try (Store store = Store.startFlaggable(product);
-				VersionJvm release = VersionJvm.released(RELEASE, folder.resolve("number"),
+				CounterInstance release = CounterInstance.released(RELEASE, folder.resolve("number"),
 						CounterApplication.Job.RUN::equals)) {
 			// An earlier deployment pauses a job, which then never runs on its new
 			// schedule
@@ -58,7 +58,7 @@ class StoredStateRecorder {
 			}
 			Path file = Path.of("src/test/resources", StoredState.resource(RELEASE, product));
 			Files.createDirectories(file.getParent());
-			Files.writeString(file, StoredState.record(store, RELEASE, VersionJvm.jar(RELEASE)));
+			Files.writeString(file, StoredState.record(store, RELEASE, ReleasedJars.jar(RELEASE)));
 		}
 	}
 
@@ -69,7 +69,7 @@ class StoredStateRecorder {
 		database.update("delete from lock_fence where name = '#cleanup'");
 		OldFenceRows rows = new OldFenceRows(store);
 		rows.add();
-		try (VersionJvm release = VersionJvm.released(RELEASE, folder.resolve("number"), (line) -> false)) {
+		try (CounterInstance release = CounterInstance.released(RELEASE, folder.resolve("number"), (line) -> false)) {
 			release.run("begin-sweep " + store.url());
 		}
 		rows.remove();

@@ -28,7 +28,7 @@ class SyncBesideReleaseTests {
 	void stateOfTheReleaseSurvivesTheLossOfEachNode(@TempDir Path folder) throws Exception {
 		AtomicLong runs = new AtomicLong();
 		try (RedisQuorum redis = RedisQuorum.start(3);
-				VersionJvm release = VersionJvm.released("1.0-rc2", folder.resolve("number"),
+				CounterInstance release = CounterInstance.released("1.0-rc2", folder.resolve("number"),
 						(line) -> CounterApplication.Job.RUN.equals(line) && runs.incrementAndGet() > 0)) {
 			release.run("start " + String.join(" ", arguments(redis, "first")));
 			release.run("catalog pause");
@@ -46,7 +46,8 @@ class SyncBesideReleaseTests {
 				}
 			}
 			release.kill();
-			try (VersionJvm rolledBack = VersionJvm.released("1.0-rc2", folder.resolve("number"), (line) -> false)) {
+			try (CounterInstance rolledBack = CounterInstance.released("1.0-rc2", folder.resolve("number"),
+					(line) -> false)) {
 				rolledBack.run("start " + String.join(" ", arguments(redis, "rolled-back")));
 				assertThat(rolledBack.ask("catalog paused-by")).isEqualTo("first");
 			}

@@ -37,7 +37,7 @@ final class Fleet implements AutoCloseable {
 
 	private final List<Instance> instances = new CopyOnWriteArrayList<>();
 
-	private final List<FleetJvm> jvms = new ArrayList<>();
+	private final List<FleetHost> jvms = new ArrayList<>();
 
 	private final FleetStore store;
 
@@ -46,7 +46,7 @@ final class Fleet implements AutoCloseable {
 	private final Random random;
 
 	/** The JVMs in which new instances start. */
-	private List<FleetJvm> newest = List.of();
+	private List<FleetHost> newest = List.of();
 
 	private volatile long leadingAt = Long.MIN_VALUE;
 
@@ -62,7 +62,7 @@ final class Fleet implements AutoCloseable {
 	void deploy(String version, int count) throws IOException, InterruptedException {
 		for (int number = 1; number <= count; number++) {
 			Path log = this.folder.resolve(version + "-" + number + ".log");
-			this.jvms.add(new FleetJvm(version, this.store.jars(), log, this::record,
+			this.jvms.add(new FleetHost(version, this.store.jars(), log, this::record,
 					(line) -> Notice.of(System.nanoTime(), line).ifPresent(this.notices::add)));
 		}
 		this.newest = List.copyOf(this.jvms.subList(this.jvms.size() - count, this.jvms.size()));
@@ -117,7 +117,7 @@ final class Fleet implements AutoCloseable {
 			start(batch.size());
 			stop(batch);
 		}
-		this.jvms.stream().filter((jvm) -> !this.newest.contains(jvm)).forEach(FleetJvm::close);
+		this.jvms.stream().filter((jvm) -> !this.newest.contains(jvm)).forEach(FleetHost::close);
 		this.jvms.retainAll(this.newest);
 	}
 
@@ -159,7 +159,7 @@ final class Fleet implements AutoCloseable {
 		return this.instances.size();
 	}
 
-	List<FleetJvm> jvms() {
+	List<FleetHost> jvms() {
 		return List.copyOf(this.jvms);
 	}
 
@@ -177,11 +177,11 @@ final class Fleet implements AutoCloseable {
 
 	@Override
 	public void close() throws IOException {
-		this.jvms.forEach(FleetJvm::close);
+		this.jvms.forEach(FleetHost::close);
 		Files.write(this.folder.resolve("events.txt"), this.events.stream().map(Event::toLine).toList());
 	}
 
-	private record Instance(String name, FleetJvm jvm) {
+	private record Instance(String name, FleetHost jvm) {
 	}
 
 }

@@ -76,7 +76,7 @@ final class FleetMonitor implements AutoCloseable {
 		Map<String, Long> figures = new LinkedHashMap<>();
 		figures.put("second", TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - this.begin));
 		figures.put("instances", (long) this.fleet.size());
-		figures.put("heap_kB", this.fleet.jvms().stream().mapToLong(FleetJvm::heapAfterCollection).sum() / 1000);
+		figures.put("heap_kB", this.fleet.jvms().stream().mapToLong(FleetHost::heapAfterCollection).sum() / 1000);
 		figures.put("threads", (long) this.fleet.threads().size());
 		figures.put("processor_ms",
 				this.fleet.jvms().stream().mapToLong((jvm) -> jvm.processorTime().toMillis()).sum());

@@ -42,10 +42,12 @@ final class IncidentHost implements AutoCloseable {
 	}
 
 	void start() {
-		ProcessBuilder command = ChildJvm.command(IncidentShop.class, ChildJvm.SMALL).redirectErrorStream(true);
-		command.environment().put("HOSTNAME", this.name);
-		this.properties.forEach((property) -> command.command().add("--" + property));
-		this.jvm = ChildJvm.start(this.name, command, this::record);
+		this.jvm = ChildJvm.of(IncidentShop.class)
+			.options(ChildJvm.SMALL)
+			.environment("HOSTNAME", this.name)
+			.properties(this.properties)
+			.errorsAsOutput()
+			.start(this.name, this::record);
 	}
 
 	private boolean record(String line) {
@@ -113,8 +115,7 @@ final class IncidentHost implements AutoCloseable {
 	@Override
 	public void close() {
 		if (this.jvm != null) {
-			this.jvm.kill();
-			this.jvm.onExit().join();
+			this.jvm.discard();
 		}
 	}
 

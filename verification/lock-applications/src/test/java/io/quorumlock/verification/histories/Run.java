@@ -20,7 +20,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.versions.VersionJvm;
+import io.quorumlock.spring.versions.ReleasedJars;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.junit.RealTime;
@@ -43,7 +43,7 @@ final class Run {
 
 	private final Queue<Event> events = new ConcurrentLinkedQueue<>();
 
-	private final Map<Integer, WorkerJvm> seats = new TreeMap<>();
+	private final Map<Integer, HistoryInstance> seats = new TreeMap<>();
 
 	private final List<Runnable> remedies = new ArrayList<>();
 
@@ -107,7 +107,7 @@ final class Run {
 	private static synchronized String classPath(String version) throws IOException, InterruptedException {
 		if (!classPaths.containsKey(version)) {
 			String all = version.equals(PRESENT) ? System.getProperty("java.class.path")
-					: VersionJvm.classPath(version);
+					: ReleasedJars.classPath(version);
 			classPaths.put(version,
 					Stream.of(all.split(":", -1))
 						.filter((entry) -> !entry.endsWith(".jar") || NEEDED_JAR.matcher(entry).find())
@@ -139,7 +139,7 @@ final class Run {
 				awaitReadersAndWriters(measuredUntil);
 			}
 			finally {
-				this.seats.values().forEach(WorkerJvm::close);
+				this.seats.values().forEach(HistoryInstance::close);
 				Files.writeString(this.folder.resolve("plan.txt"), this.plan + "\n" + this.taken + "\n");
 				Files.write(this.folder.resolve("events.txt"), this.events.stream().map(Event::toLine).toList());
 			}
@@ -153,7 +153,7 @@ final class Run {
 
 	/** Waits until the new instances have connected, which completes their steps. */
 	private void awaitStarts() {
-		this.seats.values().forEach(WorkerJvm::awaitStart);
+		this.seats.values().forEach(HistoryInstance::awaitStart);
 		for (int i = this.taken.size() - 1; i >= 0 && this.taken.get(i).action() == Action.START; i--) {
 			this.taken.set(i, new TimedStep(Action.START, this.taken.get(i).began(), System.nanoTime()));
 		}
@@ -184,8 +184,8 @@ final class Run {
 		switch (action) {
 			case START -> {
 				String version = this.versions.get(number % this.versions.size());
-				WorkerJvm instance = new WorkerJvm("i" + this.starts++ + "-" + version, classPath(version), this.plan,
-						servers.addresses(), this.events, this.folder);
+				HistoryInstance instance = new HistoryInstance("i" + this.starts++ + "-" + version, classPath(version),
+						this.plan, servers.addresses(), this.events, this.folder);
 				this.seats.put(number, instance);
 			}
 			case STOP, KILL -> {
@@ -224,7 +224,7 @@ final class Run {
 
 	/** Waits until each instance that has read-write locks has read and written again. */
 	private void awaitReadersAndWriters(long time) {
-		for (WorkerJvm instance : this.seats.values()) {
+		for (HistoryInstance instance : this.seats.values()) {
 			if (instance.name().endsWith(PRESENT)) {
 				for (String side : List.of(Event.READING + 0, Event.WRITING)) {
 					Await.sparinglyUntil(instance.name() + " is granted '" + side + "', see " + this.folder,

@@ -112,12 +112,14 @@ class AgentTracingTests {
 				List.of("-Dotel.traces.exporter=console", "-Dotel.metrics.exporter=none", "-Dotel.logs.exporter=none",
 						"-Dotel.instrumentation.methods.include=" + TracedApplication.Work.class.getName()
 								+ "[start,request," + String.join(",", TracedApplication.CALLBACKS) + "]"));
-		ProcessBuilder command = ChildJvm.command(TracedApplication.class, options).redirectErrorStream(true);
-		command.command().set(0, Programs.find(JAVA).orElseThrow().toString());
-		command.command().addAll(List.of(arguments));
-		List.of(TestTimeouts.properties()).forEach((property) -> command.command().add("--" + property));
+		ChildJvm.Builder command = ChildJvm.of(TracedApplication.class)
+			.java(Programs.find(JAVA).orElseThrow())
+			.options(options)
+			.arguments(arguments)
+			.properties(List.of(TestTimeouts.properties()))
+			.errorsAsOutput();
 		List<String> output = new CopyOnWriteArrayList<>();
-		try (ChildJvm jvm = ChildJvm.start("the traced application", command, output::add)) {
+		try (ChildJvm jvm = command.start("the traced application", output::add)) {
 			jvm.expect(ChildJvm.ENDED);
 			assertThat(jvm.onExit().join()).as(() -> String.join("\n", output)).isZero();
 		}

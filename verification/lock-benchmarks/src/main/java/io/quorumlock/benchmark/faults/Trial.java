@@ -1,5 +1,6 @@
 package io.quorumlock.benchmark.faults;
 
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,7 +9,6 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.contestant.Contestant;
 import io.quorumlock.benchmark.contestant.Contestant.Store;
@@ -77,10 +77,12 @@ final class Trial {
 	}
 
 	private ChildJvm start(Path log, List<String> common, List<String> own) {
-		ProcessBuilder command = ChildJvm.command(Instance.class, Stream.concat(common.stream(), own.stream()).toList())
-			.redirectError(log.toFile());
-		this.contestants.forEach((contestant) -> command.command().add(contestant.name()));
-		ChildJvm process = ChildJvm.start(log.toString(), command, this.events::add);
+		ChildJvm process = ChildJvm.of(Instance.class)
+			.options(common)
+			.options(own)
+			.arguments(this.contestants.stream().map(Contestant::name).toList())
+			.errorsTo(Redirect.to(log.toFile()))
+			.start(log.toString(), this.events::add);
 		process.expect("ready");
 		return process;
 	}

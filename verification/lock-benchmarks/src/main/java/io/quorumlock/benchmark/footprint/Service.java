@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+
+import io.quorumlock.testkit.ChildJvm;
 
 /**
  * One build of the service in the folder {@code footprint}.
@@ -36,28 +39,33 @@ record Service(Path classes, List<Path> jars) {
 	}
 
 	/** Starts the service in a JVM with default options, which ends when it is ready. */
-	Start start(String databaseUrl) throws IOException {
+	Start start(String databaseUrl) {
 		List<String> classPath = Stream.concat(Stream.of(this.classes), this.jars.stream())
 			.map(Path::toString)
 			.toList();
-		String output = run(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-				String.join(File.pathSeparator, classPath), "com.example.service.ServiceApplication",
-				"--spring.datasource.url=" + databaseUrl);
+		List<String> lines = new ArrayList<>();
+		int exitCode = ChildJvm.of("com.example.service.ServiceApplication")
+			.classPath(String.join(File.pathSeparator, classPath))
+			.arguments("--spring.datasource.url=" + databaseUrl)
+			.errorsAsOutput()
+			.start("the service", lines::add)
+			.onExit()
+			.join();
+		String output = String.join("\n", lines);
 		Matcher started = STARTED.matcher(output);
-		if (!started.find()) {
-			throw new IllegalStateException("The service has not reported its start:\n" + output);
+		if (exitCode != 0 || !started.find()) {
+			throw new IllegalStateException("The service has failed:\n" + output);
 		}
 		return new Start(Long.parseLong(started.group(1)), Long.parseLong(started.group(2)),
 				Long.parseLong(started.group(3)), Long.parseLong(started.group(4)));
 	}
 
-	private static String run(String... command) throws IOException {
+	private static void run(String... command) throws IOException {
 		Process process = new ProcessBuilder(command).redirectErrorStream(true).start();
 		String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 		if (process.onExit().join().exitValue() != 0) {
 			throw new IllegalStateException(command[0] + " has failed:\n" + output);
 		}
-		return output;
 	}
 
 	/**

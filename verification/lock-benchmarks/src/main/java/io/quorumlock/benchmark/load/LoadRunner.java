@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
 import org.springframework.util.function.ThrowingFunction;
 
 /**
- * Runs loads in the JVM of a contestant, as a {@link ClientJvm} asks for them. Each line
- * of the input is either {@value #CLOSE}, or the milliseconds of a round and a task.
+ * Runs loads in the JVM of a contestant, as a {@link RemoteRunner} asks for them. Each
+ * line of the input is either {@value #CLOSE}, or the milliseconds of a round and a task.
  */
 public final class LoadRunner {
 

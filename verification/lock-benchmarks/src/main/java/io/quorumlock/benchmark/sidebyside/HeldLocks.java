@@ -21,12 +21,12 @@ final class HeldLocks {
 
 	/** Returns the bytes of heap that a held lock takes, its name included. */
 	static double measure(Contestant contestant, List<String> addresses) {
-		ProcessBuilder command = ChildJvm.command(HeldLocks.class,
-				List.of("-Xmx2g", "-XX:+UseParallelGC", "-Dlogback.configurationFile=logback.xml"));
-		command.command().add(contestant.library().name());
-		command.command().addAll(addresses);
-		command.environment().put("CLASSPATH", contestant.version().classPath());
-		try (ChildJvm jvm = ChildJvm.start(contestant.label(), command, (line) -> !line.matches("\\d+"))) {
+		try (ChildJvm jvm = ChildJvm.of(HeldLocks.class)
+			.options("-Xmx2g", "-XX:+UseParallelGC", "-Dlogback.configurationFile=logback.xml")
+			.classPath(contestant.version().classPath())
+			.arguments(contestant.library().name())
+			.arguments(addresses)
+			.start(contestant.label(), (line) -> !line.matches("\\d+"))) {
 			return Double.parseDouble(jvm.reply());
 		}
 	}

@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.Versions;
 import io.quorumlock.benchmark.library.Library;
-import io.quorumlock.benchmark.load.ClientJvm;
 import io.quorumlock.benchmark.load.Entry;
 import io.quorumlock.benchmark.load.Network;
+import io.quorumlock.benchmark.load.RemoteRunner;
 import io.quorumlock.benchmark.load.Round;
 import io.quorumlock.benchmark.load.Standings;
 import io.quorumlock.benchmark.load.Store;
@@ -35,7 +35,7 @@ public final class SideBySide {
 	private static final int READ_WRITE_FACTOR = 4;
 
 	/** The JVMs stay for all tables of the store, so that each warms up only once. */
-	private final Map<Contestant, ClientJvm> jvms = new HashMap<>();
+	private final Map<Contestant, RemoteRunner> jvms = new HashMap<>();
 
 	private final Optional<LibraryVersion> baseline = LibraryVersion.baseline();
 
@@ -87,7 +87,7 @@ public final class SideBySide {
 			}
 		}
 		finally {
-			this.jvms.values().forEach(ClientJvm::close);
+			this.jvms.values().forEach(RemoteRunner::close);
 		}
 	}
 
@@ -106,7 +106,7 @@ public final class SideBySide {
 
 	private Map<String, Map<String, List<Double>>> measure(Workload workload, List<Contestant> contestants) {
 		List<Contestant> added = contestants.stream().filter((each) -> !this.jvms.containsKey(each)).toList();
-		added.forEach((each) -> this.jvms.put(each, new ClientJvm(BareLocks.class, each.version())));
+		added.forEach((each) -> this.jvms.put(each, new RemoteRunner(BareLocks.class, each.version())));
 		Turns.warmUp(entries(added, Access.DISTINCT, Turns.WARM_UP_THREADS, false));
 		disconnect();
 		int factor = (workload == Workload.READ_WRITE) ? READ_WRITE_FACTOR : 1;
@@ -129,7 +129,7 @@ public final class SideBySide {
 
 	private List<Entry> entries(List<Contestant> contestants, Access access, int threads, boolean isFar) {
 		return contestants.stream().map((contestant) -> {
-			ClientJvm jvm = Objects.requireNonNull(this.jvms.get(contestant));
+			RemoteRunner jvm = Objects.requireNonNull(this.jvms.get(contestant));
 			List<String> task = BareLocks.task(access, threads, contestant.library(), addresses(contestant, isFar));
 			return new Entry(contestant.label(), (length) -> jvm.run(task, length));
 		}).toList();
@@ -143,7 +143,7 @@ public final class SideBySide {
 	}
 
 	private void disconnect() {
-		this.jvms.values().forEach(ClientJvm::disconnect);
+		this.jvms.values().forEach(RemoteRunner::disconnect);
 		this.servers.clear().run();
 	}
 

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.Versions;
 import io.quorumlock.benchmark.library.Library;
-import io.quorumlock.benchmark.load.ClientJvm;
 import io.quorumlock.benchmark.load.Entry;
 import io.quorumlock.benchmark.load.Network;
+import io.quorumlock.benchmark.load.RemoteRunner;
 import io.quorumlock.benchmark.load.Round;
 import io.quorumlock.benchmark.load.Standings;
 import io.quorumlock.benchmark.load.Store;
@@ -55,7 +55,7 @@ public final class Transactions {
 	private static final List<Store> STORES = List.of(Store.POSTGRESQL, Store.MARIADB, Store.REDIS);
 
 	/** One JVM for each version, which stays for all stores. */
-	private final Map<LibraryVersion, ClientJvm> jvms = new LinkedHashMap<>();
+	private final Map<LibraryVersion, RemoteRunner> jvms = new LinkedHashMap<>();
 
 	private final Network network;
 
@@ -67,7 +67,7 @@ public final class Transactions {
 		this.network = network;
 		this.turns = turns;
 		Stream.concat(Stream.of(LibraryVersion.PRESENT), LibraryVersion.baseline().stream())
-			.forEach((version) -> this.jvms.put(version, new ClientJvm(Deposits.class, version)));
+			.forEach((version) -> this.jvms.put(version, new RemoteRunner(Deposits.class, version)));
 	}
 
 	/**
@@ -91,7 +91,7 @@ public final class Transactions {
 								() -> transactions.measure(store, report)));
 			}
 			finally {
-				transactions.jvms.values().forEach(ClientJvm::close);
+				transactions.jvms.values().forEach(RemoteRunner::close);
 			}
 		}
 	}
@@ -144,7 +144,7 @@ public final class Transactions {
 	}
 
 	private void disconnect(Store.Servers locks) {
-		this.jvms.values().forEach(ClientJvm::disconnect);
+		this.jvms.values().forEach(RemoteRunner::disconnect);
 		locks.clear().run();
 	}
 

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.benchmark.library.Library;
-import io.quorumlock.benchmark.load.ClientJvm;
+import io.quorumlock.benchmark.load.RemoteRunner;
 import io.quorumlock.benchmark.load.Round;
 import io.quorumlock.benchmark.versions.LibraryVersion;
 import io.quorumlock.testkit.RedisServer;
@@ -36,7 +36,7 @@ class BareLocksTests {
 	}
 
 	private static void lockWith(LibraryVersion version) {
-		try (RedisServer server = RedisServer.start(); ClientJvm jvm = new ClientJvm(BareLocks.class, version)) {
+		try (RedisServer server = RedisServer.start(); RemoteRunner jvm = new RemoteRunner(BareLocks.class, version)) {
 			Round round = jvm.run(BareLocks.task(Workload.Access.PAUSED, 1, Library.QUORUM_LOCK, List.of(server.uri())),
 					Duration.ofSeconds(1));
 			jvm.disconnect();

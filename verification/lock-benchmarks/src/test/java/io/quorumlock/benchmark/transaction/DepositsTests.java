@@ -2,7 +2,7 @@ package io.quorumlock.benchmark.transaction;
 
 import java.time.Duration;
 
-import io.quorumlock.benchmark.load.ClientJvm;
+import io.quorumlock.benchmark.load.RemoteRunner;
 import io.quorumlock.benchmark.load.Store;
 import io.quorumlock.benchmark.versions.LibraryVersion;
 import io.quorumlock.testkit.PostgresServer;
@@ -18,7 +18,7 @@ class DepositsTests {
 	@Test
 	void everyLockKeepsAllDepositsToOneAccountAndNoLockLosesSome() {
 		try (PostgresServer server = PostgresServer.start();
-				ClientJvm jvm = new ClientJvm(Deposits.class, LibraryVersion.PRESENT)) {
+				RemoteRunner jvm = new RemoteRunner(Deposits.class, LibraryVersion.PRESENT)) {
 			for (Guard guard : Guard.of(Store.POSTGRESQL, Traffic.ONE_KEY)) {
 				deposit(jvm, guard, server);
 			}
@@ -27,7 +27,7 @@ class DepositsTests {
 		}
 	}
 
-	private static void deposit(ClientJvm jvm, Guard guard, PostgresServer server) {
+	private static void deposit(RemoteRunner jvm, Guard guard, PostgresServer server) {
 		jvm.run(Deposits.task(Traffic.ONE_KEY, guard.ordinal(), guard, server.url(), server.url()),
 				Duration.ofSeconds(1));
 		jvm.disconnect();

@@ -89,7 +89,7 @@ class TimeRulesTests {
 			future.get(TestTimeouts.MILLIS / 100, MILLISECONDS);     | time limit
 			verify(mock, after(100).never()).run();              | time limit
 			WebTestClient.bindToController(orders).build();      | time limit
-			ChildJvm.start("child", command);                    | starts a JVM
+			ChildJvm.of(Child.class).start("child");             | starts a JVM
 			Thread.sleep(10);                                    | sleeps
 			new Random().nextInt();                              | without a seed
 			""")

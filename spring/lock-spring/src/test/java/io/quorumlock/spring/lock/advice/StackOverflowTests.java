@@ -1,8 +1,5 @@
 package io.quorumlock.spring.lock.advice;
 
-import java.util.ArrayList;
-import java.util.List;
-
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -30,11 +27,11 @@ class StackOverflowTests {
 	void noLockStaysTaken(String first) {
 		try (RedisServer server = RedisServer.shared()) {
 			// With both compilers, because each of them gives the frames other sizes
-			List<String> options = new ArrayList<>(ChildJvm.QUICK);
-			options.addAll(List.of("-XX:TieredStopAtLevel=4", "-Xss400k"));
-			ProcessBuilder command = ChildJvm.command(Recursion.class, options);
-			command.command().addAll(List.of(server.uri(), first));
-			try (ChildJvm process = ChildJvm.start("recursion", command, (line) -> !line.contains("overflows"))) {
+			try (ChildJvm process = ChildJvm.of(Recursion.class)
+				.options(ChildJvm.QUICK)
+				.options("-XX:TieredStopAtLevel=4", "-Xss400k")
+				.arguments(server.uri(), first)
+				.start("recursion", (line) -> !line.contains("overflows"))) {
 				assertThat(process.reply()).isEqualTo("40 overflows, 0 locks left");
 			}
 		}

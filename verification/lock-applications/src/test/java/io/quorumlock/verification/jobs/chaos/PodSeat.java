@@ -21,7 +21,7 @@ final class PodSeat implements Callable<Void>, AutoCloseable {
 
 	private final String name;
 
-	private final ProcessBuilder command;
+	private final ChildJvm.Builder command;
 
 	private final Nemesis.Dice dice;
 
@@ -42,9 +42,10 @@ final class PodSeat implements Callable<Void>, AutoCloseable {
 	 */
 	PodSeat(String name, String nodes, Path logs, Nemesis.Dice dice, Semaphore mayFail, Records records) {
 		this.name = name;
-		this.command = ChildJvm.command(Pod.class, ChildJvm.SMALL)
-			.redirectError(Redirect.appendTo(logs.resolve(name + ".log").toFile()));
-		this.command.command().addAll(List.of(name, nodes));
+		this.command = ChildJvm.of(Pod.class)
+			.options(ChildJvm.SMALL)
+			.arguments(name, nodes)
+			.errorsTo(Redirect.appendTo(logs.resolve(name + ".log").toFile()));
 		this.dice = dice;
 		this.mayFail = mayFail;
 		this.records = records;
@@ -52,7 +53,7 @@ final class PodSeat implements Callable<Void>, AutoCloseable {
 	}
 
 	private ChildJvm launch() {
-		return ChildJvm.start(this.name, this.command, this.records::addRun);
+		return this.command.start(this.name, this.records::addRun);
 	}
 
 	void awaitReady() {

@@ -228,15 +228,14 @@ class ListenerChaosTests {
 
 	private ChildJvm launch() {
 		String name = "instance-" + ++this.started;
-		ProcessBuilder command = ChildJvm.command(OrdersApplication.class, ChildJvm.SMALL)
-			.redirectError(Redirect.to(LOGS.resolve(name + ".log").toFile()));
-		Stream
-			.concat(Producer.properties(),
-					Stream.of("lock.instance-id=" + name, "lock.nodes=" + this.redis.uri(), "lock.lease-time=4s",
-							"spring.main.web-application-type=none", "spring.docker.compose.enabled=false",
-							"logging.config=classpath:io/quorumlock/verification/jobs/chaos/logback.xml"))
-			.forEach((property) -> command.command().add("--" + property));
-		ChildJvm instance = ChildJvm.start(name, command, (line) -> this.journal.add(name, line));
+		ChildJvm instance = ChildJvm.of(OrdersApplication.class)
+			.options(ChildJvm.SMALL)
+			.properties(Producer.properties().toList())
+			.properties(List.of("lock.instance-id=" + name, "lock.nodes=" + this.redis.uri(), "lock.lease-time=4s",
+					"spring.main.web-application-type=none", "spring.docker.compose.enabled=false",
+					"logging.config=classpath:io/quorumlock/verification/jobs/chaos/logback.xml"))
+			.errorsTo(Redirect.to(LOGS.resolve(name + ".log").toFile()))
+			.start(name, (line) -> this.journal.add(name, line));
 		this.instances.put(name, instance);
 		return instance;
 	}

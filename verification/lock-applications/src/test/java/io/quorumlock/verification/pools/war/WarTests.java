@@ -2,6 +2,7 @@ package io.quorumlock.verification.pools.war;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -56,8 +57,8 @@ class WarTests {
 		writeWar();
 		Path log = this.directory.resolve("tomcat.log");
 		try (PostgresDatabase database = PostgresDatabase.create();
-				ChildJvm tomcat = ChildJvm.start("tomcat",
-						command(database, pool, isGlobal).redirectError(log.toFile()))) {
+				ChildJvm tomcat = command(database, pool, isGlobal).errorsTo(Redirect.to(log.toFile()))
+					.start("tomcat")) {
 			database.execute("create table orders (id serial)");
 			for (int i = 0; i < 3; i++) {
 				assertThat(tomcat.ask("deploy")).isEqualTo("STARTED");
@@ -76,21 +77,19 @@ class WarTests {
 		}
 	}
 
-	private ProcessBuilder command(PostgresDatabase database, String pool, boolean isGlobal) {
+	private ChildJvm.Builder command(PostgresDatabase database, String pool, boolean isGlobal) {
 		List<String> options = new ArrayList<>(ChildJvm.QUICK);
 		options.addAll(List.of("-XX:SoftRefLRUPolicyMSPerMB=0", "-Dfile.encoding=UTF-8",
 				"--add-opens=java.base/java.lang=ALL-UNNAMED", "--add-opens=java.base/java.io=ALL-UNNAMED",
 				"--add-opens=java.base/java.util.concurrent=ALL-UNNAMED", "-Dspring.application.name=shop",
 				"-Dspring.datasource.jndi-name=java:comp/env/jdbc/shop"));
 		Stream.of(TestTimeouts.properties()).forEach((property) -> options.add("-D" + property));
-		ProcessBuilder command = ChildJvm.command(TomcatServer.class, options);
-		command.command().addAll(List.of(this.directory.toString(), database.url(), pool, String.valueOf(isGlobal)));
-		command.environment()
-			.put("CLASSPATH",
-					Stream.concat(Stream.of(this.directory.resolve("shop/WEB-INF/classes")), jars(OF_SERVER))
-						.map(Path::toString)
-						.collect(Collectors.joining(File.pathSeparator)));
-		return command;
+		return ChildJvm.of(TomcatServer.class)
+			.options(options)
+			.arguments(this.directory.toString(), database.url(), pool, String.valueOf(isGlobal))
+			.classPath(Stream.concat(Stream.of(this.directory.resolve("shop/WEB-INF/classes")), jars(OF_SERVER))
+				.map(Path::toString)
+				.collect(Collectors.joining(File.pathSeparator)));
 	}
 
 	private void writeWar() throws IOException {

@@ -11,15 +11,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.versions.VersionJvm;
+import io.quorumlock.spring.versions.ReleasedJars;
 import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.junit.RealTime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The process of a {@link FleetWorker}, and its log. */
+/** Gives a {@link FleetWorker} its commands, and keeps its events and its log. */
 @RealTime
-final class FleetJvm implements AutoCloseable {
+final class FleetHost implements AutoCloseable {
 
 	private static final Pattern EVENT = Pattern.compile("-?\\d+ \\S+ [A-Z]+ \\S+ \\d+ -?\\d+ \\.");
 
@@ -29,8 +29,6 @@ final class FleetJvm implements AutoCloseable {
 			+ "|spring-(core|aop|beans|context|expression|boot(-autoconfigure)?)-\\d";
 
 	private static final List<String> OPTIONS = List.of("-Xmx512m",
-			// The start is shorter without the verification of the classes
-			"-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",
 			// A collection then leaves no garbage behind
 			"-XX:MarkSweepDeadRatio=0",
 			// Otherwise each instance would configure the log of the whole JVM anew
@@ -51,15 +49,18 @@ final class FleetJvm implements AutoCloseable {
 	 * @param events receives the events
 	 * @param lines receives the lines of the log
 	 */
-	FleetJvm(String version, String jarsOfStore, Path file, Consumer<Event> events, Consumer<String> lines)
+	FleetHost(String version, String jarsOfStore, Path file, Consumer<Event> events, Consumer<String> lines)
 			throws IOException, InterruptedException {
-		ProcessBuilder command = ChildJvm.command(FleetWorker.class, ChildJvm.QUICK).redirectErrorStream(true);
-		command.command().addAll(1, OPTIONS);
-		command.environment().put("CLASSPATH", classPath(version, jarsOfStore));
+		ChildJvm.Builder command = ChildJvm.of(FleetWorker.class)
+			.options(ChildJvm.QUICK)
+			.options(ChildJvm.UNVERIFIED)
+			.options(OPTIONS)
+			.classPath(classPath(version, jarsOfStore))
+			.errorsAsOutput();
 		PrintStream log = new PrintStream(file.toFile(), StandardCharsets.UTF_8);
 		this.file = file;
 		this.log = log;
-		this.jvm = ChildJvm.start("The JVM of " + file, command, (line) -> {
+		this.jvm = command.start("The JVM of " + file, (line) -> {
 			if (line.startsWith(FleetWorker.REPLY)) {
 				return false;
 			}
@@ -77,7 +78,7 @@ final class FleetJvm implements AutoCloseable {
 	private static String classPath(String version, String jarsOfStore) throws IOException, InterruptedException {
 		Pattern needed = Pattern.compile("/(" + JARS + "|" + jarsOfStore + ")[^/]*$");
 		String all = version.equals(Run.PRESENT) ? System.getProperty("java.class.path")
-				: VersionJvm.classPath(version);
+				: ReleasedJars.classPath(version);
 		return Stream.of(all.split(":", -1))
 			.filter((entry) -> !entry.endsWith(".jar") || needed.matcher(entry).find())
 			.collect(Collectors.joining(":"));
@@ -111,17 +112,12 @@ final class FleetJvm implements AutoCloseable {
 	}
 
 	Duration processorTime() {
-		return ProcessHandle.of(this.jvm.pid())
-			.flatMap((process) -> process.info().totalCpuDuration())
-			.orElse(Duration.ZERO);
+		return this.jvm.processorTime();
 	}
 
 	@Override
 	public void close() {
-		if (!this.jvm.onExit().isDone()) {
-			this.jvm.kill();
-		}
-		this.jvm.onExit().join();
+		this.jvm.discard();
 		this.log.close();
 	}
 

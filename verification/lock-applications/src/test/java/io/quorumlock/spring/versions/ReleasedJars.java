@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
 
@@ -21,37 +20,14 @@ import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Assumptions;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-/**
- * A JVM with {@link CounterApplication} on the present version or on a released one.
- */
+/** Builds the released versions from the history, and puts them on a class path. */
 @RealTime
-public final class VersionJvm implements AutoCloseable {
+public final class ReleasedJars {
 
 	/** What the script answers if the commit is not there. */
 	private static final int NO_HISTORY = 3;
 
-	private final ChildJvm jvm;
-
-	private VersionJvm(String name, String classPath, Path number, Predicate<String> listener) {
-		ProcessBuilder command = ChildJvm.command(CounterApplication.class, ChildJvm.SMALL);
-		command.environment().put("CLASSPATH", classPath);
-		command.command().add(number.toString());
-		this.jvm = ChildJvm.start(name, command, listener);
-	}
-
-	static VersionJvm present(Path number, Predicate<String> listener) {
-		return new VersionJvm("present", System.getProperty("java.class.path"), number, listener);
-	}
-
-	/**
-	 * Starts a JVM on a released version. Where there is no history to build it from, the
-	 * test is skipped.
-	 */
-	static VersionJvm released(String version, Path number, Predicate<String> listener)
-			throws IOException, InterruptedException {
-		return new VersionJvm(version, classPath(version), number, listener);
+	private ReleasedJars() {
 	}
 
 	/**
@@ -129,58 +105,6 @@ public final class VersionJvm implements AutoCloseable {
 		catch (URISyntaxException ex) {
 			throw new IllegalStateException(ex);
 		}
-	}
-
-	/** Tells the instance what to do, and waits for its end. */
-	void run(String command) {
-		begin(command);
-		awaitDone();
-	}
-
-	void begin(String command) {
-		this.jvm.tell(command);
-	}
-
-	void awaitDone() {
-		this.jvm.expect(CounterApplication.DONE);
-	}
-
-	/** Tells the instance what to do, and returns its answer or its exception. */
-	String ask(String command) {
-		return this.jvm.ask(command);
-	}
-
-	/**
-	 * Waits until the instance gives a certain reason for taking no lock. Until then it
-	 * may give other reasons, such as a connection that is still being opened.
-	 */
-	void awaitRefusal(String reason) {
-		Await.until("the instance says: " + reason, () -> {
-			String answer = ask("try");
-			assertThat(answer).isNotEqualTo(CounterApplication.DONE);
-			return answer.contains(reason);
-		});
-	}
-
-	/** Freezes the process while something happens. */
-	void pauseDuring(Runnable action) {
-		this.jvm.pause();
-		try {
-			action.run();
-		}
-		finally {
-			this.jvm.resume();
-		}
-	}
-
-	/** Ends the instance without a chance to release anything. */
-	void kill() {
-		this.jvm.kill();
-	}
-
-	@Override
-	public void close() {
-		this.jvm.close();
 	}
 
 }

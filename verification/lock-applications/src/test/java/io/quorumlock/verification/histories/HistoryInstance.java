@@ -1,5 +1,6 @@
 package io.quorumlock.verification.histories;
 
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,9 +17,9 @@ import io.quorumlock.verification.histories.Event.Kind;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The process of a {@link HistoryWorker}, and its own network to the store. */
+/** Records the events of a {@link HistoryWorker}, and causes its faults. */
 @RealTime
-final class WorkerJvm implements AutoCloseable {
+final class HistoryInstance implements AutoCloseable {
 
 	private static final Pattern ADDRESS = Pattern.compile("127\\.0\\.0\\.1:(\\d+)");
 
@@ -38,17 +39,18 @@ final class WorkerJvm implements AutoCloseable {
 
 	private volatile long leadingAt = Long.MIN_VALUE;
 
-	WorkerJvm(String name, String classPath, Plan plan, String addresses, Queue<Event> events, Path folder) {
+	HistoryInstance(String name, String classPath, Plan plan, String addresses, Queue<Event> events, Path folder) {
 		this.name = name;
 		this.events = events;
 		this.log = folder.resolve(name + ".log");
-		ProcessBuilder command = ChildJvm.command(HistoryWorker.class, ChildJvm.SMALL).redirectError(this.log.toFile());
-		// The start is shorter without the verification of the classes
-		command.command().addAll(1, List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"));
-		command.environment().put("CLASSPATH", classPath);
-		command.command().addAll(List.of(name, plan.leaseTime().toString(), plan.restartGuard().toString()));
-		command.command().addAll(List.of((plan.store().hasProxies() ? proxy(addresses) : addresses).split(" ", -1)));
-		this.jvm = ChildJvm.start(name, command, this::record);
+		this.jvm = ChildJvm.of(HistoryWorker.class)
+			.options(ChildJvm.SMALL)
+			.options(ChildJvm.UNVERIFIED)
+			.classPath(classPath)
+			.arguments(name, plan.leaseTime().toString(), plan.restartGuard().toString())
+			.arguments((plan.store().hasProxies() ? proxy(addresses) : addresses).split(" ", -1))
+			.errorsTo(Redirect.to(this.log.toFile()))
+			.start(name, this::record);
 	}
 
 	private String proxy(String addresses) {
@@ -135,10 +137,7 @@ final class WorkerJvm implements AutoCloseable {
 
 	@Override
 	public void close() {
-		if (!this.jvm.onExit().isDone()) {
-			this.jvm.kill();
-		}
-		this.jvm.onExit().join();
+		this.jvm.discard();
 		this.proxies.forEach(FaultProxy::close);
 	}
 

@@ -11,10 +11,10 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.logging.LoggingSystem;
 import org.springframework.util.Assert;
 
-/** Another JVM, in which a {@link LoadRunner} makes the calls of contestants. */
-public final class ClientJvm implements AutoCloseable {
+/** Tells a {@link LoadRunner} in another JVM to make the calls of contestants. */
+public final class RemoteRunner implements AutoCloseable {
 
-	private static final Logger logger = LoggerFactory.getLogger(ClientJvm.class);
+	private static final Logger logger = LoggerFactory.getLogger(RemoteRunner.class);
 
 	private static final List<String> OPTIONS = List.of("-Xms1g", "-Xmx2g", "-XX:+UseParallelGC",
 			"-Dlogback.configurationFile=logback.xml", "-D" + LoggingSystem.SYSTEM_PROPERTY + "=" + LoggingSystem.NONE);
@@ -22,10 +22,11 @@ public final class ClientJvm implements AutoCloseable {
 	private final ChildJvm jvm;
 
 	/** Starts a main class that calls {@link LoadRunner#serve}. */
-	public ClientJvm(Class<?> mainClass, LibraryVersion version) {
-		ProcessBuilder command = ChildJvm.command(mainClass, OPTIONS);
-		command.environment().put("CLASSPATH", version.classPath());
-		this.jvm = ChildJvm.start(mainClass.getSimpleName(), command, ClientJvm::logUnlessReply);
+	public RemoteRunner(Class<?> mainClass, LibraryVersion version) {
+		this.jvm = ChildJvm.of(mainClass)
+			.options(OPTIONS)
+			.classPath(version.classPath())
+			.start(mainClass.getSimpleName(), RemoteRunner::logUnlessReply);
 	}
 
 	private static boolean logUnlessReply(String line) {
