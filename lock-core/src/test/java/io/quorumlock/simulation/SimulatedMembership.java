@@ -12,21 +12,21 @@ import io.quorumlock.node.NodeMetadata;
 import org.jspecify.annotations.Nullable;
 
 /** What a {@link SimulatedNode} stores for the roll call and for its restart guard. */
-final class SimulatedMembership {
+public final class SimulatedMembership {
 
-	final Map<String, MembershipEntry> entries = new HashMap<>();
+	public final Map<String, MembershipEntry> entries = new HashMap<>();
 
-	@Nullable MembershipViewRecord record;
+	public @Nullable MembershipViewRecord record;
 
 	/** The entry of version 0.4 that lasts longest. */
-	@Nullable MembershipEntry formerEntry;
+	public @Nullable MembershipEntry formerEntry;
 
-	@Nullable NodeMetadata metadata;
+	public @Nullable NodeMetadata metadata;
 
 	/** How often a quarantine was ended early, which no loss resets. */
 	long earlyEnds;
 
-	void store(String id, MembershipChange change) {
+	public void store(String id, MembershipChange change) {
 		this.record = change.record();
 		this.entries.compute(id, (same, former) -> change.entry());
 	}
@@ -36,7 +36,7 @@ final class SimulatedMembership {
 		return count(this.entries.values());
 	}
 
-	static boolean counts(@Nullable MembershipEntry entry, long incarnation, long nowMillis) {
+	public static boolean counts(@Nullable MembershipEntry entry, long incarnation, long nowMillis) {
 		return entry != null && entry.incarnation() == incarnation && entry.expiresAt() > nowMillis;
 	}
 
@@ -63,7 +63,7 @@ final class SimulatedMembership {
 	}
 
 	/** Counts entries, none of which has expired. */
-	static MemberCount count(Collection<MembershipEntry> entries) {
+	public static MemberCount count(Collection<MembershipEntry> entries) {
 		long firstExpiry = Long.MAX_VALUE;
 		long presentSince = Long.MAX_VALUE;
 		for (MembershipEntry entry : entries) {

@@ -205,7 +205,7 @@ public class SimulatedRedisNode extends SimulatedNode {
 	}
 
 	@Override
-	Runnable snapshot() {
+	public Runnable snapshot() {
 		Runnable rest = super.snapshot();
 		Map<String, String> oldRecords = Map.copyOf(this.records);
 		long oldSwept = this.swept;

@@ -98,7 +98,7 @@ public final class Simulation {
 	 * @param isEnough whether the histories so far have met what the test needs
 	 * @return the sum of all samples
 	 */
-	static Simulation runUntil(Variant variant, long from, long count, Predicate<Simulation> isEnough) {
+	public static Simulation runUntil(Variant variant, long from, long count, Predicate<Simulation> isEnough) {
 		Simulation sum = run(variant, from, count);
 		while (sum.failures.isEmpty() && sum.histories < LONGEST_SEARCH && !isEnough.test(sum)) {
 			sum = sum.plus(run(variant, from + sum.histories, count));

@@ -26,7 +26,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * histories, {@code -Dseed} the first one.
  */
 @OpenEnded
-class SimulationTests {
+public class SimulationTests {
 
 	/** The default number of histories, in which each kind of trouble occurs. */
 	private static final long SAMPLE = 25;
@@ -66,7 +66,7 @@ class SimulationTests {
 	}
 
 	/** Histories in which nothing goes wrong would prove nothing. */
-	static void requireThatFaultsHadEffects(Simulation simulation) {
+	public static void requireThatFaultsHadEffects(Simulation simulation) {
 		assertThat(simulation.staleWritesRefused()).as("stale writes").isPositive();
 		assertThat(simulation.losses()).as("lost leases").isPositive();
 		assertThat(simulation.handOvers()).as("hand-overs").isPositive();
@@ -96,7 +96,7 @@ class SimulationTests {
 	 * change of the protocol changes the histories, so the search goes on if the likely
 	 * one passes.
 	 */
-	static long requireCaught(String name, Variant mutant, long likelySeed) {
+	public static long requireCaught(String name, Variant mutant, long likelySeed) {
 		Simulation simulation = new Simulation(mutant);
 		OptionalLong caughtBy = LongStream
 			.concat(LongStream.of(likelySeed),
@@ -115,7 +115,7 @@ class SimulationTests {
 	 * A few failures of each invariant, each with the fewest faults that still cause it,
 	 * and the trace of the very first.
 	 */
-	static String describe(Simulation simulation) {
+	public static String describe(Simulation simulation) {
 		StringBuilder text = new StringBuilder();
 		simulation.failures().forEach((invariant, failures) -> {
 			text.append(invariant).append(", ").append(failures.size()).append(" times:");

@@ -105,7 +105,7 @@ final class SimulatedRecords extends SimulatedNode {
 	}
 
 	@Override
-	Runnable snapshot() {
+	public Runnable snapshot() {
 		Runnable backup = this.records.backup();
 		return () -> {
 			wipe();
