@@ -327,6 +327,23 @@
 			<scope>test</scope>
 		</dependency>
 
+		<!-- Further optional dependencies of the auto-configuration, with which the tests compile the releases -->
+		<dependency>
+			<groupId>io.r2dbc</groupId>
+			<artifactId>r2dbc-spi</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.flywaydb</groupId>
+			<artifactId>flyway-core</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-docker-compose</artifactId>
+			<scope>test</scope>
+		</dependency>
+
 		<!-- The annotations of listeners whose containers the library does not manage -->
 		<dependency>
 			<groupId>io.awspring.cloud</groupId>
@@ -423,6 +440,11 @@
 				<dependency>
 					<groupId>org.springframework.boot</groupId>
 					<artifactId>spring-boot-micrometer-observation</artifactId>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.springframework.boot</groupId>
+					<artifactId>spring-boot-r2dbc</artifactId>
 					<scope>test</scope>
 				</dependency>
 				<dependency>

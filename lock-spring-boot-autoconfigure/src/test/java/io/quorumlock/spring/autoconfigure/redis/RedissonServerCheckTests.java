@@ -4,9 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
+import io.quorumlock.spring.fake.Warnings;
 import org.aopalliance.intercept.MethodInterceptor;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.redisson.api.RedissonClient;
@@ -17,20 +18,20 @@ import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.predicate.RuntimeHintsPredicates;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link RedissonServerCheck}, in the module that has Redisson. They connect to
- * no server. {@code src/starters/run} tests the same with Redisson's starter.
+ * Tests for {@link RedissonServerCheck}. They connect to no server.
+ * {@code src/starters/run} tests the same with Redisson's starter.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class RedissonServerCheckTests {
 
 	private static final String WARNING = "Locks are on localhost:6379";
+
+	@AutoClose
+	private final Warnings warnings = new Warnings(RedissonServerCheck.class);
 
 	private final Config config = new Config();
 
@@ -39,34 +40,38 @@ class RedissonServerCheckTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "redis://cache.invalid:6379", "redis://localhost:63790",
 			"rediss://localhost:p1anted@cache.invalid:6379" })
-	void warnsIfOnlyRedissonNamesTheServer(String address, CapturedOutput output) {
+	void warnsIfOnlyRedissonNamesTheServer(String address) {
 		this.config.useSingleServer().setAddress(address);
 		checkLocksOn("localhost");
-		assertThat(output).containsOnlyOnce(WARNING).contains("Redisson", "'lock.nodes'").doesNotContain("p1anted");
+		assertThat(this.warnings.messages()).singleElement()
+			.asString()
+			.contains(WARNING)
+			.contains("Redisson", "'lock.nodes'")
+			.doesNotContain("p1anted");
 	}
 
 	@Test
-	void warnsIfRedissonHasACluster(CapturedOutput output) {
+	void warnsIfRedissonHasACluster() {
 		this.config.useClusterServers().addNodeAddress("redis://cache.invalid:6379");
 		checkLocksOn("localhost");
-		assertThat(output).containsOnlyOnce(WARNING);
+		assertThat(this.warnings.messages()).singleElement().asString().contains(WARNING);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "redis://localhost:6379", "redis://127.0.0.1:6379", "valkey://[::1]:6379" })
-	void isSilentIfRedissonUsesTheSameServer(String address, CapturedOutput output) {
+	void isSilentIfRedissonUsesTheSameServer(String address) {
 		this.config.useSingleServer().setAddress(address);
 		checkLocksOn("localhost");
-		assertThat(output).doesNotContain(WARNING);
+		assertThat(this.warnings.messages()).isEmpty();
 	}
 
 	@Test
-	void isSilentIfSpringDataRedisHasAServerOfItsOwn(CapturedOutput output) {
+	void isSilentIfSpringDataRedisHasAServerOfItsOwn() {
 		this.config.useSingleServer().setAddress("redis://cache.invalid:6379");
 		checkLocksOn("data.invalid");
 		this.environment.setProperty("spring.data.redis.host", "localhost");
 		checkLocksOn("localhost");
-		assertThat(output).doesNotContain(WARNING);
+		assertThat(this.warnings.messages()).isEmpty();
 	}
 
 	@Test
