@@ -11,7 +11,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
@@ -90,26 +89,6 @@ final class Chronicle {
 		Version first = version(run.instance(), run.startedAt());
 		return first.renamed() == second.renamed() || (sighting.job.timing() == JobKind.Timing.CRON
 				? first.cron().equals(second.cron()) : first.period().equals(second.period()));
-	}
-
-	/**
-	 * Returns whether a job without an explicit name has changed its class between two
-	 * runs, and the two classes had no cron expression in common meanwhile. Only such an
-	 * expression hands the runs over. A disabled job neither reads nor copies them.
-	 */
-	boolean isRenamedWithOtherCron(JobKind job, Execution earlier, Execution later) {
-		if (job.timing() != JobKind.Timing.CRON || job.hasExplicitName() || isRenamed(earlier) == isRenamed(later)) {
-			return false;
-		}
-		Map<Boolean, List<String>> crons = phasesBetween(earlier.startedAt(), later.startedAt()).map(Phase::version)
-			.filter((version) -> version.has(job))
-			.collect(Collectors.partitioningBy(Version::renamed,
-					Collectors.mapping(Version::cron, Collectors.toList())));
-		return Collections.disjoint(crons.get(true), crons.get(false));
-	}
-
-	private boolean isRenamed(Execution run) {
-		return version(run.instance(), run.startedAt()).renamed();
 	}
 
 	/** Returns whether an instance was stalled or without its store at some time. */

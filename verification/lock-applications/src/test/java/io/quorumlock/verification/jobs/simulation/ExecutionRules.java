@@ -89,7 +89,6 @@ final class ExecutionRules {
 		}
 		boolean excused = this.chronicle.isCutShort(earlier)
 				|| this.chronicle.hasCrashed(earlier.dueAt().minus(EARLY_CALL), later.startedAt())
-				|| this.chronicle.isRenamedWithOtherCron(this.job, earlier, later)
 				|| (earlier.hasFailed() && this.chronicle.mayBeOperators(this.job, later));
 		Violation.unless(excused, later.startedAt(), "Twice: %s follows %s", later, earlier);
 	}

@@ -81,10 +81,6 @@ enum JobKind {
 		return Dynamic.class.isAssignableFrom(this.type);
 	}
 
-	boolean hasExplicitName() {
-		return hasItems() || isDynamic();
-	}
-
 	boolean catchesUp() {
 		return this != REMINDERS;
 	}

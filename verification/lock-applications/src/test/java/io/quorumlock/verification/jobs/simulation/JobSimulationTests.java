@@ -79,7 +79,6 @@ class JobSimulationTests {
 			1798542910220, a role is to be spread while its job runs
 			1798564455094, the store loses the round of dead instances before a later round has ended
 			1798946197136, the store loses its data while an instance records that a cron is enabled again
-			1798946197160, a disabled job gets its former class back and is enabled with another cron
 			""")
 	@Tag("slow")
 	void historyWithAllFaultsThatOnceFailedBreaksNothing(long seed, String story) {
