@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -56,7 +57,8 @@ public final class RenamingExtension implements InvocationInterceptor {
 
 		@Override
 		protected synchronized Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-			if (!name.startsWith(this.prefix) && !name.startsWith("io.quorumlock.spring.")) {
+			if (Stream.of(this.prefix, "io.quorumlock.spring.", "io.quorumlock.verification.")
+				.noneMatch(name::startsWith)) {
 				return super.loadClass(name, resolve);
 			}
 			Class<?> loaded = findLoadedClass(name);
