@@ -151,8 +151,13 @@ public interface Lease extends AutoCloseable {
 	 * @throws IllegalArgumentException if the name has an illegal character or length
 	 * @throws IllegalStateException if this lease is {@linkplain LockAccess#SHARED
 	 * shared}
+	 * @throws UnsupportedOperationException if an application's own implementation does
+	 * not override this method
 	 */
-	Checkpoint checkpoint(String name);
+	default Checkpoint checkpoint(String name) {
+		throw new UnsupportedOperationException(
+				getClass().getName() + " has no checkpoints. Override checkpoint(String) in that class");
+	}
 
 	/**
 	 * Releases the lock without waiting for the store. Further calls have no effect. If
