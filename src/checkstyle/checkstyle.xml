@@ -29,6 +29,10 @@
 		<property name="format" value="\S\s+$" />
 		<property name="message" value="Trailing white space." />
 	</module>
+	<module name="RegexpSingleline">
+		<property name="format" value="@since (?!\d+\.\d+\.\d+\b)" />
+		<property name="message" value="Write the version with three numbers, such as 1.0.0." />
+	</module>
 
 	<module name="TreeWalker">
 		<module name="SuppressWarningsHolder" />

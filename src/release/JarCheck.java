@@ -11,13 +11,14 @@ import java.util.Map;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Checks the jars of the published modules in a Maven repository: their license, their
  * manifest, their sources, and that they fit on one module path. Run it in the root of
  * the project as {@code java src/release/JarCheck.java REPOSITORY [javadoc]}. The second
- * argument also demands the Javadoc jars.
+ * argument also demands the Javadoc jars, with the offered types and no others.
  */
 final class JarCheck {
 
@@ -26,6 +27,11 @@ final class JarCheck {
 	private static final Pattern GROUP = Pattern.compile("<groupId>(.+)</groupId>");
 
 	private static final Pattern VERSION = Pattern.compile("<version>(.+)</version>");
+
+	/** The page of a type in the Javadoc. The group is the outermost type. */
+	private static final Pattern PAGE = Pattern.compile("((?:\\w+/)+[A-Z]\\w*)[.\\w]*\\.html");
+
+	private static final Path OFFERED = Path.of("verification/lock-compatibility/src/offered/types.txt");
 
 	private final List<String> problems = new ArrayList<>();
 
@@ -41,21 +47,43 @@ final class JarCheck {
 		JarCheck check = new JarCheck(VERSION.matcher(bom).results().findFirst().orElseThrow().group(1));
 		String folder = GROUP.matcher(bom).results().findFirst().orElseThrow().group(1).replace('.', '/');
 		List<Path> jars = new ArrayList<>();
+		List<String> pages = new ArrayList<>();
 		for (String module : modules) {
 			String base = Path.of(args[0], folder, module, check.version, module + "-" + check.version).toString();
 			Path jar = Path.of(base + ".jar");
 			jars.add(jar);
 			boolean hasCode = check.inspect(jar, module).stream().anyMatch((name) -> name.endsWith(".class"));
-			check.inspectCompanion(Path.of(base + "-sources.jar"), module, hasCode, ".java");
+			check.inspectSources(Path.of(base + "-sources.jar"), module, hasCode);
 			if (args.length > 1) {
-				check.inspectCompanion(Path.of(base + "-javadoc.jar"), module, hasCode, ".html");
+				pages.addAll(check.inspect(Path.of(base + "-javadoc.jar"), module));
 			}
 		}
 		check.inspectPackages(jars);
+		if (args.length > 1) {
+			check.inspectJavadoc(pages);
+		}
 		if (!check.problems.isEmpty()) {
 			check.problems.forEach(System.err::println);
 			System.exit(1);
 		}
+	}
+
+	private void inspectJavadoc(List<String> pages) throws IOException {
+		List<String> offered = Files.readAllLines(OFFERED)
+			.stream()
+			.filter((line) -> !line.isBlank() && !line.startsWith("#"))
+			.map((line) -> line.split(" ")[0])
+			.toList();
+		List<String> missing = new ArrayList<>(offered);
+		pages.stream().map(PAGE::matcher).filter(Matcher::matches).forEach((page) -> {
+			String type = page.group(1).replace('/', '.');
+			List<String> lines = List.of(type, type.replaceFirst("\\w+$", "*"));
+			missing.removeAll(lines);
+			if (lines.stream().noneMatch(offered::contains)) {
+				report(OFFERED, "lacks " + type + ", which is in a Javadoc jar");
+			}
+		});
+		missing.forEach((line) -> report(OFFERED, "lists " + line + ", which is in no Javadoc jar"));
 	}
 
 	/** Java refuses a module path on which two modules have the same package. */
@@ -86,9 +114,9 @@ final class JarCheck {
 		};
 	}
 
-	private void inspectCompanion(Path file, String module, boolean hasCode, String suffix) throws IOException {
-		if (inspect(file, module).stream().noneMatch((name) -> name.endsWith(suffix)) && hasCode) {
-			report(file, "has no " + suffix + " files");
+	private void inspectSources(Path file, String module, boolean hasCode) throws IOException {
+		if (inspect(file, module).stream().noneMatch((name) -> name.endsWith(".java")) && hasCode) {
+			report(file, "has no .java files");
 		}
 	}
 

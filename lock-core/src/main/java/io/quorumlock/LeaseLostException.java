@@ -58,6 +58,7 @@ public final class LeaseLostException extends LockException {
 	 * Records what has become of the call. This method is internal and may change in any
 	 * version.
 	 * @param rolledBack whether the call is known to have been rolled back
+	 * @hidden
 	 */
 	public void setRolledBack(boolean rolledBack) {
 		this.rolledBack = rolledBack;
@@ -68,6 +69,7 @@ public final class LeaseLostException extends LockException {
 	 * still have sent statements outside of it. This method is internal and may change in
 	 * any version.
 	 * @return {@code false} if a transaction of the block may have been committed
+	 * @hidden
 	 */
 	public boolean isTransactionRolledBack() {
 		return this.transactionRolledBack;
@@ -77,6 +79,7 @@ public final class LeaseLostException extends LockException {
 	 * Records what has become of the transaction of a block. This method is internal and
 	 * may change in any version.
 	 * @param transactionRolledBack whether its only transaction was rolled back
+	 * @hidden
 	 */
 	public void setTransactionRolledBack(boolean transactionRolledBack) {
 		this.transactionRolledBack = transactionRolledBack;

@@ -140,6 +140,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	 * may change in any version.
 	 * @param role the name of the role
 	 * @return the lock name
+	 * @hidden
 	 */
 	public static LockName ofRole(String role) {
 		return new LockName(ROLE, List.of(requireLegal("role", role)), LockScope.APPLICATION);
@@ -152,6 +153,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	 * change in any version.
 	 * @param job the name of the job
 	 * @return the lock name
+	 * @hidden
 	 */
 	public static LockName ofJob(String job) {
 		return new LockName(JOB, List.of(job), LockScope.APPLICATION);
@@ -161,6 +163,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	 * Returns whether this name was created by {@link #ofJob}. This method is internal
 	 * and may change in any version.
 	 * @return {@code true} if this lock guards the saved state of a job
+	 * @hidden
 	 */
 	public boolean isOfJob() {
 		return JOB.equals(this.name);
@@ -173,6 +176,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	 * version.
 	 * @param number the number of the permit, starting at 1
 	 * @return the lock name of the permit
+	 * @hidden
 	 */
 	public LockName permit(int number) {
 		return (number == 1) ? this : new LockName(this.name + ":permit-" + number, this.keys, this.scope);
@@ -183,6 +187,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	 * a leader may run several pieces of work at the same time. This method is internal
 	 * and may change in any version.
 	 * @return {@code true} if this name was created by {@link #ofRole}
+	 * @hidden
 	 */
 	public boolean isRole() {
 		return ROLE.equals(this.name);
@@ -204,6 +209,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	 * @param other another lock name
 	 * @return {@code true} if the other lock has the same name and scope, and no key that
 	 * this lock lacks
+	 * @hidden
 	 */
 	public boolean covers(LockName other) {
 		return this.name.equals(other.name) && this.scope == other.scope && this.keys.containsAll(other.keys)
@@ -217,6 +223,7 @@ public record LockName(String name, List<String> keys, LockScope scope) implemen
 	 * @param text the string to check
 	 * @return the same string
 	 * @throws IllegalArgumentException if the string has an illegal character or length
+	 * @hidden
 	 */
 	public static String requireLegal(String what, @Nullable String text) {
 		if (text == null || !isLegal(text)) {

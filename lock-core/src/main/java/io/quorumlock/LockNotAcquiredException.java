@@ -59,6 +59,7 @@ public final class LockNotAcquiredException extends LockException {
 	 * @param explanation a sentence about the state of a read-write lock, or {@code null}
 	 * @param held the locks that the call held while it waited
 	 * @return the exception
+	 * @hidden
 	 */
 	public static LockNotAcquiredException ofCall(LeaseRequest request, Duration elapsed, @Nullable String holder,
 			@Nullable String explanation, List<LockName> held) {

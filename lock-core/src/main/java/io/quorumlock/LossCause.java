@@ -38,6 +38,7 @@ public enum LossCause {
 	 * change in any version.
 	 * @return a phrase that continues "The lease", such as "was taken away by an
 	 * operator"
+	 * @hidden
 	 */
 	public String phrase() {
 		return this.phrase;
@@ -48,6 +49,7 @@ public enum LossCause {
 	 * method is internal and may change in any version.
 	 * @param detail further information, or an empty string
 	 * @return a phrase that continues "The lease"
+	 * @hidden
 	 */
 	public String phrase(String detail) {
 		return detail.isEmpty() ? this.phrase : this.phrase + " (" + detail + ")";

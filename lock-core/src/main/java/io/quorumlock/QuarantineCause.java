@@ -7,7 +7,7 @@ import java.util.Locale;
  * lost data no longer knows which locks are held. It therefore grants no new locks until
  * the longest lease time has passed.
  *
- * @since 0.3
+ * @since 0.3.0
  */
 public enum QuarantineCause {
 
@@ -44,6 +44,7 @@ public enum QuarantineCause {
 	 * Returns a description of the cause for messages. This method is internal and may
 	 * change in any version.
 	 * @return a phrase that follows the name of the node, such as "was emptied"
+	 * @hidden
 	 */
 	public String phrase() {
 		return this.phrase;
@@ -53,6 +54,7 @@ public enum QuarantineCause {
 	 * Returns the code by which metric tags and the store refer to this cause. This
 	 * method is internal and may change in any version.
 	 * @return the name of the constant in lower case
+	 * @hidden
 	 */
 	public String code() {
 		return name().toLowerCase(Locale.ROOT);
@@ -63,6 +65,7 @@ public enum QuarantineCause {
 	 * in any version.
 	 * @param code the code, which may come from a later version of the library
 	 * @return the cause, or {@link #RESTARTED} if the code is unknown
+	 * @hidden
 	 */
 	public static QuarantineCause of(String code) {
 		for (QuarantineCause cause : values()) {

@@ -51,6 +51,7 @@ public final class QuorumUnavailableException extends LockException {
 	 * @param votes how each node answered in the last attempt
 	 * @param isRefusal whether the only node has refused the connection
 	 * @return the exception
+	 * @hidden
 	 */
 	public static QuorumUnavailableException ofCall(LockName lock, Duration elapsed, int quorum, List<NodeVote> votes,
 			boolean isRefusal) {
@@ -67,6 +68,7 @@ public final class QuorumUnavailableException extends LockException {
 	 * @param votes how each node answered
 	 * @param isRefusal whether the only node has refused the connection
 	 * @return the exception
+	 * @hidden
 	 */
 	public static QuorumUnavailableException ofCheckpoint(LockName lock, Duration elapsed, int quorum,
 			List<NodeVote> votes, boolean isRefusal) {

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Puts a lock manager together for programs that do not use Spring. Begin with
- * {@code LockAssembly}. This package is internal and may change in any version.
+ * {@code LockAssembly}.
  */
 @NullMarked
 package io.quorumlock.assembly;

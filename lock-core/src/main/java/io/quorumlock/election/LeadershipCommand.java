@@ -112,6 +112,7 @@ public sealed interface LeadershipCommand {
 	 * @return the same duration
 	 * @throws IllegalArgumentException if the duration is negative or longer than 365
 	 * days
+	 * @hidden
 	 */
 	static @Nullable Duration requireBounded(String name, @Nullable Duration duration) {
 		if (duration != null && (duration.isNegative() || duration.compareTo(LeaseRequest.MAX_DURATION) > 0)) {

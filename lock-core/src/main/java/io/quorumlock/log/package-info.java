@@ -1,6 +1,7 @@
 /**
- * Keeps warnings from repeating. Begin with {@link WarnOnce}. Internal: may change in any
- * version.
+ * This package is internal and may change in any version.
+ * <p>
+ * Keeps warnings from repeating. Begin with {@link WarnOnce}.
  */
 @NullMarked
 package io.quorumlock.log;

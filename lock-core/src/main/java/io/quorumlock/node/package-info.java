@@ -1,4 +1,6 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The protocol between the lock engine and one node, and the rules by which a node
  * answers. Begin with {@code LeaseNode}. A <em>node</em> is one server of the store: a
  * database or a Redis server. The engine sends batches of {@link Operation} through a
@@ -37,8 +39,6 @@
  * {@link Operation.Regrant} is the exception to the rules on tokens and quarantine,
  * because it only restores a grant that a quorum already backs. Nodes never talk to each
  * other; the engine counts their answers.
- * <p>
- * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.node;

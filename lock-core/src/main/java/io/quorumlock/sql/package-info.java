@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Looks at the application's own database connections, for the fence and for the refresh
- * of entities. Begin with {@link ConnectionUrls}. Internal: may change in any version.
+ * of entities. Begin with {@link ConnectionUrls}.
  */
 @NullMarked
 package io.quorumlock.sql;

@@ -1,6 +1,7 @@
 /**
- * Checks that settings are in range. Begin with {@link Require}. Internal: may change in
- * any version.
+ * This package is internal and may change in any version.
+ * <p>
+ * Checks that settings are in range. Begin with {@link Require}.
  */
 @NullMarked
 package io.quorumlock.validation;

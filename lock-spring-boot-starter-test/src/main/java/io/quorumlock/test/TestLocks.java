@@ -112,6 +112,7 @@ public final class TestLocks implements AutoCloseable {
 	 * @param election returns the election settings for a role
 	 * @param listener receives the leadership events
 	 * @param policy which locks the application may take, and for how long
+	 * @hidden
 	 */
 	public TestLocks(QuorumSettings settings, int nodes, Function<String, RoleSettings> election,
 			LeadershipListener listener, LockPolicy policy) {

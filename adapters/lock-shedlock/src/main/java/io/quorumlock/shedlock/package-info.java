@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * A ShedLock provider whose locks are leases of this library. Begin with
- * {@link QuorumLockProvider}. Internal: may change in any version.
+ * {@link QuorumLockProvider}.
  */
 @NullMarked
 package io.quorumlock.shedlock;

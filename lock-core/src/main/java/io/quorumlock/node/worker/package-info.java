@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The base of the nodes whose drivers block, such as those for databases, MongoDB and
- * etcd. Begin with {@code WorkerNode}. Internal: may change in any version.
+ * etcd. Begin with {@code WorkerNode}.
  * <h2>Design of {@code WorkerNode}</h2>
  * <p>
  * The node accepts batches of operations from the engine, runs them on a single

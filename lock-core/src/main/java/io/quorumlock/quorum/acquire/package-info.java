@@ -1,6 +1,7 @@
 /**
- * Asks the nodes for a lease. Begin with {@code Attempt}. This package is internal and
- * may change in any version.
+ * This package is internal and may change in any version.
+ * <p>
+ * Asks the nodes for a lease. Begin with {@code Attempt}.
  * <p>
  * The work has three levels:
  * <ul>

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The locking protocol, which is the same for every store. Begin with {@link LockEngine},
- * which assembles it. Internal: may change in any version.
+ * which assembles it.
  * <p>
  * The comments in this package and the packages beside it use these words:
  * <ul>

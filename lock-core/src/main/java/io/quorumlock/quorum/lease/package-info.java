@@ -1,6 +1,7 @@
 /**
- * Keeps track of the leases that the nodes have granted. Begin with {@code QuorumLease}.
  * This package is internal and may change in any version.
+ * <p>
+ * Keeps track of the leases that the nodes have granted. Begin with {@code QuorumLease}.
  * <p>
  * From the application down to the store, the classes are:
  * <ul>

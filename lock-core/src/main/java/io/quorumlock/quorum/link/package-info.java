@@ -1,7 +1,9 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Sends operations to the nodes, and deals with nodes that are slow, overloaded or down.
- * Begin with {@code NodeLink}. This package is internal and may change in any version.
- * Only the engine thread uses its classes, unless a method says otherwise.
+ * Begin with {@code NodeLink}. Only the engine thread uses its classes, unless a method
+ * says otherwise.
  * <p>
  * Each node has one {@code NodeLink}, which is the engine's only way to send it
  * operations. The link collects the operations of one <em>turn</em> of the engine thread

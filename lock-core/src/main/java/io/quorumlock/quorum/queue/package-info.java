@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Queues the callers of this instance that ask for the same lock, so that the store sees
- * one request for all of them. This package is internal and may change in any version.
+ * one request for all of them.
  * <p>
  * Begin with {@code LockQueues}, the entry point. It sends a caller to the
  * {@code LockQueue} of an ordinary lock, or to the {@code PermitQueue} of a lock with

@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Builds read-write locks from ordinary locks, so that they work on every store without
- * further rules for the nodes. This package is internal and may change in any version.
- * Begin with {@code ReadWriteLocks}, the entry point.
+ * further rules for the nodes. Begin with {@code ReadWriteLocks}, the entry point.
  * <p>
  * A read-write lock consists of the lock itself, a <em>gate</em> and
  * {@value io.quorumlock.internal.ReadWriteLockNames#READER_SLOTS} <em>reader slots</em>.

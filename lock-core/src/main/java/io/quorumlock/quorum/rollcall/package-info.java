@@ -1,4 +1,6 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The roll call, which ends the quarantine of a node after about two seconds. Begin with
  * {@code NodeRollCall}.
  * <p>
@@ -61,8 +63,6 @@
  * state for one node, {@link NodeRollCall} the timing, {@link RollCallLog} the messages,
  * and {@link RollCall} is what the rest of the engine sees. Only the engine thread uses
  * these classes, unless a method says otherwise.
- * <p>
- * This package is internal and may change in any version.
  */
 @NullMarked
 package io.quorumlock.quorum.rollcall;

@@ -1,6 +1,7 @@
 /**
- * Hints for native images. Begin with {@code LockRuntimeHints}. Internal: may change in
- * any version.
+ * This package is internal and may change in any version.
+ * <p>
+ * Hints for native images. Begin with {@code LockRuntimeHints}.
  */
 @NullMarked
 package io.quorumlock.spring.aot;

@@ -36,7 +36,7 @@ import org.springframework.core.env.Environment;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for distributed locks and leader
- * election, on the {@link LeaseNodes} of a store.
+ * election.
  * <p>
  * Each bean definition slows down the start of every application. An object is therefore
  * a bean only if users may inject or replace it, if Spring has to call it, or if several
@@ -53,6 +53,14 @@ import org.springframework.core.env.Environment;
 		PropertyChecks.class, LockExceptionHandler.class, TransactionalLockExceptionHandler.class })
 @ImportRuntimeHints(ListenerRuntimeHints.class)
 public final class LockAutoConfiguration {
+
+	/**
+	 * Creates the auto-configuration. This constructor is internal and may change in any
+	 * version.
+	 * @hidden
+	 */
+	public LockAutoConfiguration() {
+	}
 
 	/**
 	 * The settings, with the timeouts of the slowest store. Nothing is known about the

@@ -1,8 +1,10 @@
 /**
+ * This package is internal and may change in any version, except for
+ * {@link LockAutoConfiguration}, {@link LockConnectionDetails} and
+ * {@link LockCredentialsProvider}.
+ * <p>
  * Auto-configuration for distributed locks and leader election. Begin with
- * {@code LockAutoConfiguration}. Internal, except for {@link LockAutoConfiguration},
- * {@link LockConnectionDetails} and {@link LockCredentialsProvider}: may change in any
- * version.
+ * {@code LockAutoConfiguration}.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure;

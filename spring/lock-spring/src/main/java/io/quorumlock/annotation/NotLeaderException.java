@@ -46,6 +46,7 @@ public final class NotLeaderException extends RuntimeException {
 	 * @param leader the instance id of the last known leader, or {@code null} if no
 	 * leader is known yet
 	 * @return the exception
+	 * @hidden
 	 */
 	public static NotLeaderException ofListener(String role, @Nullable String leader) {
 		return new NotLeaderException(role, leader, "the listener has not handled the message, which is left to "

@@ -53,6 +53,7 @@ public final class ReactiveLease {
 	 * This method is internal and may change in any version.
 	 * @param context the context of the subscriber
 	 * @return the leases, the outermost first
+	 * @hidden
 	 */
 	public static List<SharedLease> all(ContextView context) {
 		return of(context).outermostFirst;
@@ -65,6 +66,7 @@ public final class ReactiveLease {
 	 * @param context the context of the subscriber
 	 * @param shared the lease
 	 * @return the context to subscribe with
+	 * @hidden
 	 */
 	public static Context with(Context context, SharedLease shared) {
 		List<SharedLease> all = new ArrayList<>(of(context).outermostFirst);

@@ -21,7 +21,7 @@ import io.quorumlock.records.node.RecordLockManagerFactory;
  * user, the prefix, the certificates or the timeout, pass {@link EtcdSettings} instead of
  * the URLs.
  *
- * @since 0.4
+ * @since 0.4.0
  */
 public final class EtcdLocks {
 

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param ssl supplies the certificates for each new connection to an {@code https}
  * member, or {@code null} for the defaults of the JVM
  * @param timeout how long a request may take
- * @since 0.4
+ * @since 0.4.0
  */
 public record EtcdSettings(List<URI> members, String prefix, @Nullable String username, @Nullable String password,
 		@Nullable Supplier<SSLContext> ssl, Duration timeout) {

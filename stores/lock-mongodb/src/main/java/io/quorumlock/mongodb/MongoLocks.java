@@ -25,7 +25,7 @@ import io.quorumlock.records.node.RecordLockManagerFactory;
  * ends. The URI must name a database. A second {@code connect} method takes
  * {@link MongoClientSettings}, for example with an {@code SSLContext}.
  *
- * @since 0.4
+ * @since 0.4.0
  */
 public final class MongoLocks {
 

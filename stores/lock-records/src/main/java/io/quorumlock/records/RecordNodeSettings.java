@@ -10,7 +10,7 @@ import io.quorumlock.time.DefaultTimes;
  * @param maxClockSkew how far a proposed token may lie ahead of the store's clock
  * @param fenceRetention how long the highest token of a released name is kept. It must be
  * at least twice the clock skew
- * @since 0.4
+ * @since 0.4.0
  */
 public record RecordNodeSettings(Duration maxClockSkew, Duration fenceRetention) {
 

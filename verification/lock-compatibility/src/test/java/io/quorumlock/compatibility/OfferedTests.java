@@ -25,6 +25,7 @@ import org.springframework.asm.Opcodes;
 import org.springframework.asm.Type;
 import org.springframework.core.io.Resource;
 import org.springframework.core.io.support.PathMatchingResourcePatternResolver;
+import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -36,7 +37,10 @@ class OfferedTests {
 
 	private static final String PACKAGE = ".package-info";
 
-	private static final String END = "may change in any version.";
+	private static final String INTERNAL = "is internal and may change in any version";
+
+	/** Leaves a member out of the published Javadoc. */
+	private static final String HIDDEN = "@hidden";
 
 	/** How the library works, and types that are only written as values of properties. */
 	private static final Set<String> OTHER_PAGES = Set.of("architecture.adoc", "upgrading.adoc", "how-it-works.adoc",
@@ -144,7 +148,16 @@ class OfferedTests {
 	@Test
 	void internalMembersOfOfferedTypesSaySo() {
 		assertThat(OFFERED.lines().flatMap(OfferedTests::internalMembers)).hasSizeGreaterThan(20)
-			.allSatisfy((declaration) -> assertThat(declaration).contains("is internal and " + END));
+			.allSatisfy((declaration) -> assertThat(declaration).contains(INTERNAL, HIDDEN));
+	}
+
+	@Test
+	void nothingElseIsHiddenFromTheJavadoc() {
+		assertThat(TYPES).filteredOn(OFFERED::hasType).allSatisfy((type) -> {
+			long listed = OFFERED.lines().filter(type::equals).flatMap(OfferedTests::internalMembers).count();
+			assertThat(StringUtils.countOccurrencesOf(source(type), HIDDEN)).as("hidden members of " + type)
+				.isEqualTo(listed);
+		});
 	}
 
 	/** Returns the declarations of the internal members, each with its Javadoc. */
@@ -152,7 +165,7 @@ class OfferedTests {
 		String simpleName = type.replaceFirst(".*\\.", "");
 		return OFFERED.internalMembers(type).stream().flatMap((member) -> {
 			String start = member.replace("<init>", simpleName).replaceFirst("\\)$", "");
-			return Pattern
+			List<String> declarations = Pattern
 				.compile("(/\\*\\*(?:[^*]++|\\*(?!/))*+\\*/\\s+)?(@\\S+\\s+)*(public|static) ([^(;={]* )?"
 						+ Pattern.quote(start.contains("(") ? start : start + "("))
 				.matcher(source(type))
@@ -160,7 +173,10 @@ class OfferedTests {
 				.map(MatchResult::group)
 				// In an interface, a static method is public without saying so
 				.filter((found) -> found.contains("public ") || source(type).contains("interface " + simpleName))
-				.map((found) -> found.replaceAll("\\s+(\\* )?", " "));
+				.map((found) -> found.replaceAll("\\s+(\\* )?", " "))
+				.toList();
+			assertThat(declarations).as("declarations of %s in %s", member, type).isNotEmpty();
+			return declarations.stream();
 		});
 	}
 
@@ -203,13 +219,13 @@ class OfferedTests {
 		List<String> internal = links.get(false);
 		String text = Files.readString(file).replaceAll("\\s+(\\* )?", " ");
 		if (offered.isEmpty()) {
-			assertThat(text).containsAnyOf("Internal: " + END, "This package is internal and " + END);
+			assertThat(text).startsWith("/** This package " + INTERNAL + ".");
 		}
 		else if (internal.isEmpty()) {
-			assertThat(text).doesNotContain(END);
+			assertThat(text).doesNotContain(INTERNAL);
 		}
 		else {
-			assertThat(text).contains("Internal, except for " + enumeration(offered) + ": " + END);
+			assertThat(text).startsWith("/** This package " + INTERNAL + ", except for " + enumeration(offered) + ".");
 		}
 	}
 

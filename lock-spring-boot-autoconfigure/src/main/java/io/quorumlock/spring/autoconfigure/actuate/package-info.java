@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Auto-configuration for endpoints, health and metrics. Begin with
- * {@code LocksEndpointAutoConfiguration}. Internal: may change in any version.
+ * {@code LocksEndpointAutoConfiguration}.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.actuate;

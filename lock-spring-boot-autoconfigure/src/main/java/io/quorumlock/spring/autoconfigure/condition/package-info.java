@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * A condition on a property that accepts the same values as the binder. Begin with
- * {@link ConditionalOnSetting}. Internal: may change in any version.
+ * {@link ConditionalOnSetting}.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.condition;

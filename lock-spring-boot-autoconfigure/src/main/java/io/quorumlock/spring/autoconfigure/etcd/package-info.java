@@ -1,6 +1,7 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Auto-configuration for etcd as the store. Begin with {@code EtcdLockAutoConfiguration}.
- * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.etcd;

@@ -1,7 +1,9 @@
 /**
+ * This package is internal and may change in any version, except for
+ * {@link LockDataSource}.
+ * <p>
  * Auto-configuration for a node that is the database of the application. Begin with
- * {@code JdbcLockAutoConfiguration}. Internal, except for {@link LockDataSource}: may
- * change in any version.
+ * {@code JdbcLockAutoConfiguration}.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.jdbc;

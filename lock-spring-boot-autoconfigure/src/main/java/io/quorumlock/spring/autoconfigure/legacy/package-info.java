@@ -1,6 +1,7 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Keeps the properties of earlier versions working. Begin with {@link LegacyProperties}.
- * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.legacy;

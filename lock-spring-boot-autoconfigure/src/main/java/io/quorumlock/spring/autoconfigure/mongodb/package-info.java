@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Auto-configuration for MongoDB as the store. Begin with
- * {@code MongoLockAutoConfiguration}. Internal: may change in any version.
+ * {@code MongoLockAutoConfiguration}.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.mongodb;

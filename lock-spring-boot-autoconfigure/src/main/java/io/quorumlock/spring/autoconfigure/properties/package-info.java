@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The configuration properties, and their conversion to the settings of the engine. Begin
- * with {@code LockProperties}. Internal: may change in any version.
+ * with {@code LockProperties}.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.properties;

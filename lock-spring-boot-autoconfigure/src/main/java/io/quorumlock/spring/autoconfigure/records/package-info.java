@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * What the auto-configurations for MongoDB and etcd share. Begin with
- * {@code RecordStoreConnector}. Internal: may change in any version.
+ * {@code RecordStoreConnector}.
  */
 @NullMarked
 package io.quorumlock.spring.autoconfigure.records;

@@ -49,6 +49,14 @@ public final class MongoFenceAutoConfiguration {
 	/** The delay before a blocked transaction is reported. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
+	/**
+	 * Creates the auto-configuration. This constructor is internal and may change in any
+	 * version.
+	 * @hidden
+	 */
+	public MongoFenceAutoConfiguration() {
+	}
+
 	@Bean
 	static MongoFenceRegistrar lockMongoFenceRegistrar(ObjectProvider<MongoTransactionFence> fence) {
 		return new MongoFenceRegistrar(fence);

@@ -1,6 +1,7 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Actuator endpoints for locks, jobs and roles. Begin with {@link LocksEndpoint}.
- * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.actuate;

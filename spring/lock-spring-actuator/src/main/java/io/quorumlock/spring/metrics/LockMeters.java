@@ -178,6 +178,7 @@ public enum LockMeters implements MeterDocumentation {
 	 * in any version.
 	 * @param constant the constant
 	 * @return its name in lower case
+	 * @hidden
 	 */
 	public static String value(Enum<?> constant) {
 		return constant.name().toLowerCase(Locale.ROOT);
@@ -188,6 +189,7 @@ public enum LockMeters implements MeterDocumentation {
 	 * systems can show them. This method is internal and may change in any version.
 	 * @return the filter, which must be added to a registry before the meters are
 	 * registered
+	 * @hidden
 	 */
 	public static MeterFilter descriptions() {
 		Map<String, String> texts = Arrays.stream(values())

@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Gets connections for locks from the pools and wrappers that an application has, without
- * depending on any of them. Begin with {@code LockConnections}. Internal: may change in
- * any version.
+ * depending on any of them. Begin with {@code LockConnections}.
  * <p>
  * {@code ConnectionSource} has the pool's own code open a connection outside the pool.
  * Behind an unknown wrapper, it first compares that connection with a borrowed

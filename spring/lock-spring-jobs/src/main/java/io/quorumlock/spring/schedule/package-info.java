@@ -1,5 +1,7 @@
 /**
- * Runs scheduled methods once for all instances. Internal: may change in any version.
+ * This package is internal and may change in any version.
+ * <p>
+ * Runs scheduled methods once for all instances.
  * <p>
  * The packages below decide <em>whether</em> a run happens, and Spring's scheduler
  * decides where and how. A run takes this way:

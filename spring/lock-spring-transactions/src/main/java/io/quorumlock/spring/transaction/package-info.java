@@ -1,7 +1,9 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Connects locks to Spring transactions: keeps a lock until its transaction ends, and
  * keeps a transaction from committing after its lock was lost. Begin with
- * {@code LeaseTransactionListener}. Internal: may change in any version.
+ * {@code LeaseTransactionListener}.
  */
 @NullMarked
 package io.quorumlock.spring.transaction;

@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Binds the scheduled run of a job to a thread. Begin with {@link RunScope}. The API for
- * jobs uses this class, so the two packages form one layer. Internal: may change in any
- * version.
+ * jobs uses this class, so the two packages form one layer.
  */
 @NullMarked
 package io.quorumlock.job.internal;

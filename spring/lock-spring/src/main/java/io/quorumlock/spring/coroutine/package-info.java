@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Carries leases from thread to thread with Kotlin coroutines. Begin with
- * {@link LeaseElement}. Internal: may change in any version.
+ * {@link LeaseElement}.
  */
 @NullMarked
 package io.quorumlock.spring.coroutine;

@@ -78,6 +78,7 @@ public final class FencedRedis {
 	 * Creates an instance that uses the system clock. This constructor is internal and
 	 * may change in any version.
 	 * @param redis the template for the Redis that holds the values
+	 * @hidden
 	 */
 	public FencedRedis(StringRedisTemplate redis) {
 		this(redis, Ticker.system());
@@ -88,6 +89,7 @@ public final class FencedRedis {
 	 * constructor is internal and may change in any version.
 	 * @param redis the template for the Redis that holds the values
 	 * @param ticker the clock
+	 * @hidden
 	 */
 	public FencedRedis(StringRedisTemplate redis, Ticker ticker) {
 		this.redis = redis;

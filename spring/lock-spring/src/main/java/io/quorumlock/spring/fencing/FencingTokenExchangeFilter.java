@@ -23,6 +23,7 @@ public final class FencingTokenExchangeFilter implements ExchangeFilterFunction 
 	/**
 	 * Creates a filter. This constructor is internal and may change in any version.
 	 * @param tokens the interceptor that writes the header
+	 * @hidden
 	 */
 	public FencingTokenExchangeFilter(FencingTokenInterceptor tokens) {
 		this.tokens = tokens;

@@ -34,6 +34,7 @@ public final class FencingTokenInterceptor implements ClientHttpRequestIntercept
 	/**
 	 * Creates an interceptor. This constructor is internal and may change in any version.
 	 * @param names returns the names under which the store knows a lock, one for each key
+	 * @hidden
 	 */
 	public FencingTokenInterceptor(Function<LockName, List<String>> names) {
 		this.names = names;

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Campaigns for the roles of annotated methods, and runs these methods on the leader
- * only. Begin with {@code LeaderWorkSource}. Internal: may change in any version.
+ * only. Begin with {@code LeaderWorkSource}.
  */
 @NullMarked
 package io.quorumlock.spring.leader;

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The keys with which a locked method excludes instances of earlier versions. Begin with
- * {@link LegacyArrayKeys}. Internal: may change in any version.
+ * {@link LegacyArrayKeys}.
  */
 @NullMarked
 package io.quorumlock.spring.legacy;

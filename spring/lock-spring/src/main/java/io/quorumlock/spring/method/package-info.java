@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Finds annotated methods, and reports mistakes in their annotations when the application
- * starts. Begin with {@link AnnotatedMethodScanner}. Internal: may change in any version.
+ * starts. Begin with {@link AnnotatedMethodScanner}.
  */
 @NullMarked
 package io.quorumlock.spring.method;

@@ -90,6 +90,7 @@ public final class LockObservationContext extends Observation.Context {
 	 * version.
 	 * @param token the fencing token of the lease
 	 * @param waitTime how long the call has waited
+	 * @hidden
 	 */
 	public void setAcquired(FencingToken token, Duration waitTime) {
 		this.token = token;
@@ -101,6 +102,7 @@ public final class LockObservationContext extends Observation.Context {
 	 * Records how the call has ended. This method is internal and may change in any
 	 * version.
 	 * @param outcome the outcome, or {@code null} if there is none
+	 * @hidden
 	 */
 	public void setOutcome(@Nullable Outcome outcome) {
 		this.outcome = outcome;

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Says for what in the application a role or a job is waiting. Begin with
- * {@link LongWaitReporter}. Internal: may change in any version.
+ * {@link LongWaitReporter}.
  */
 @NullMarked
 package io.quorumlock.spring.waits;

@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The fence table {@code lock_fence}, which keeps a former holder of a lock from
- * committing after the next holder has begun. Begin with {@link Fence}. Internal: may
- * change in any version.
+ * committing after the next holder has begun. Begin with {@link Fence}.
  * <p>
  * The statements of this package run on connections of the application, whichever store
  * has the locks. {@link FenceCheck} finds the table for a transaction and enters it, and

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The node that keeps its state in a database, and its connections. Begin with
- * {@link JdbcLeaseNode}. Internal: may change in any version.
+ * {@link JdbcLeaseNode}.
  * <p>
  * The node runs its statements on a single connection, as the package
  * {@code io.quorumlock.node.worker} describes. On PostgreSQL,

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The tables of a voting node, and the statements that keep them consistent. Begin with
- * {@code LeaseStore}. Internal: may change in any version.
+ * {@code LeaseStore}.
  * <p>
  * The column {@code fence} of {@code lock_name} is the highest token of a name, and
  * {@code fence_kept_until} says how long that token is kept. Neither has anything to do

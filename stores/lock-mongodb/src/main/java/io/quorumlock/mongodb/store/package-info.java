@@ -1,6 +1,7 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Keeps records in MongoDB, and fences its transactions. Begin with {@link MongoRecords}.
- * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.mongodb.store;

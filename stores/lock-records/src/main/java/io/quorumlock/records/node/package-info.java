@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The base of the stores that offer compare-and-set on a single record, such as MongoDB
  * and etcd. Begin with {@code RecordLeaseNode}. A store implements {@link RecordStore}.
- * Internal: may change in any version.
  * <h2>Design</h2>
  * <p>
  * The instance runs the rules of the node itself. It lets

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Creates the Lettuce clients of all nodes, and the event loop that they share. Begin
- * with {@link RedisNodes}. Internal: may change in any version.
+ * with {@link RedisNodes}.
  */
 @NullMarked
 package io.quorumlock.redis.client;

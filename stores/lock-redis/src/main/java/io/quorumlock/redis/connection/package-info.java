@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The connections to one Redis server, from the login until they are lost and replaced.
- * Begin with {@link LettuceLeaseNode} and its design note. Internal: may change in any
- * version.
+ * Begin with {@link LettuceLeaseNode} and its design note.
  * <p>
  * A node has one {@code NodeConnection}, on which batches keep their order. To open it,
  * {@code LoginResolver} resolves the address and the credentials. {@code Handshake} then

@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Stores in Redis which servers each instance uses, so that instances with conflicting
- * lists of servers are detected. Begin with {@code ScriptNodeSetRegistry}. Internal: may
- * change in any version.
+ * lists of servers are detected. Begin with {@code ScriptNodeSetRegistry}.
  */
 @NullMarked
 package io.quorumlock.redis.registry;

@@ -1,7 +1,9 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * What the library needs to know about a Redis server: the lock script, its arguments and
  * replies, and the checks that a server is safe to use for locks. Begin with
- * {@code LeaseScript}. Internal: may change in any version.
+ * {@code LeaseScript}.
  * <p>
  * The lock script is {@code lease-node.lua}, which implements the same rules as
  * {@code NodeRules}. It includes {@code status-rules.lua}, {@code node-metadata.lua} and

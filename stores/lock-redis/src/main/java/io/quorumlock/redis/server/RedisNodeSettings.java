@@ -180,6 +180,7 @@ public record RedisNodeSettings(Duration maxClockSkew, boolean failover, int rep
 	 * randomized so that not all clients return to a server at the same instant. This
 	 * method is internal and may change in any version.
 	 * @return the pause for each attempt
+	 * @hidden
 	 */
 	public IntervalFunction reconnectPauses() {
 		return ReconnectScheduler.pauses(this.reconnectInitial, this.reconnectMax);

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Auto-configuration for the Spring Integration lock registry. Begin with
- * {@link LockRegistryAutoConfiguration}. Internal: may change in any version.
+ * {@link LockRegistryAutoConfiguration}.
  */
 @NullMarked
 package io.quorumlock.spring.integration.autoconfigure;

@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The console, a web page that shows operators who holds and waits for locks, who leads,
  * how jobs are doing and which leases were lost. Begin with {@link LockConsoleEndpoint}.
- * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.actuate.console;

@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Finds the schema in which an earlier version has created its tables. Begin with
- * {@link LegacyConnectionSettings}. Internal: may change in any version.
+ * {@link LegacyConnectionSettings}.
  */
 @NullMarked
 package io.quorumlock.spring.datasource.legacy;

@@ -1,8 +1,10 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Implements the {@code Jobs} bean, and shares the items of {@code forEach} among the
  * instances. Begin with {@code RoundCall}, which joins a round and passes the items to an
  * {@code ItemQueue}. An {@code ItemRunner} runs each item under its own lock, and
- * {@code RoundReportWriter} writes the history. Internal: may change in any version.
+ * {@code RoundReportWriter} writes the history.
  *
  * <h2>The steps of a round</h2>
  * <ol>

@@ -1,9 +1,10 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Keeps what this instance knows about each job, and polls the store for runs that were
  * missed. Begin with {@code JobRegistry}, which gives each job a {@code JobState} and a
  * {@code JobPoller}. {@code PollState} is the poller's state machine, and
- * {@code JobOrigin} says where a job's schedule comes from. Internal: may change in any
- * version.
+ * {@code JobOrigin} says where a job's schedule comes from.
  *
  * <h2>The state machine</h2>
  * <p>

@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Reads and saves the values of a job. Only this package knows their keys, including
- * those for version 0.3. Begin with {@code JobStateRepository}. Internal: may change in
- * any version.
+ * those for version 0.3. Begin with {@code JobStateRepository}.
  *
  * <h2>What is stored</h2>
  * <p>

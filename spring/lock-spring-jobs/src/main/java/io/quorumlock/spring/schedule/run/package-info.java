@@ -1,7 +1,9 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Takes a call of Spring's scheduler from the lock to the saved run. Begin with
  * {@code ScheduledCall}. The rest of the library reaches the jobs through the
- * {@code JobCoordinator}. Internal: may change in any version.
+ * {@code JobCoordinator}.
  */
 @NullMarked
 package io.quorumlock.spring.schedule.run;

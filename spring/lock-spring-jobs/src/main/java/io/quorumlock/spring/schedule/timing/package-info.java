@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Reads the schedules of a job, and computes when it is due. Nothing here reads a clock
- * or the store. Begin with {@code JobTiming}. Internal: may change in any version.
+ * or the store. Begin with {@code JobTiming}.
  * <p>
  * {@code JobTiming} has the rule for each reason of a call. The next scheduled time
  * depends on the kind of {@code Schedule}:

@@ -1,7 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Refreshes the entities of a JPA persistence context once a lock is held. Begin with
- * {@link io.quorumlock.spring.reads.jpa.PersistenceContexts}. Internal: may change in any
- * version.
+ * {@link io.quorumlock.spring.reads.jpa.PersistenceContexts}.
  *
  * <h2>The steps of a refresh</h2>
  * <p>

@@ -1,7 +1,9 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * The parts that are specific to {@link io.quorumlock.annotation.DistributedLock}:
  * reading the annotation, asking the lock manager, and observe mode. Begin with
- * {@link LockLeaseSourceResolver}. Internal: may change in any version.
+ * {@link LockLeaseSourceResolver}.
  */
 @NullMarked
 package io.quorumlock.spring.lock.advice;

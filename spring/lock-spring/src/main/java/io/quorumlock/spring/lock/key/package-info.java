@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Parses, checks and evaluates the key expression of a lock. Begin with
- * {@link KeyExpression}. Internal: may change in any version.
+ * {@link KeyExpression}.
  */
 @NullMarked
 package io.quorumlock.spring.lock.key;

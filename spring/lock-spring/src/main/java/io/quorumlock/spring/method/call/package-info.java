@@ -1,6 +1,8 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Runs annotated methods under a lease, whether that is a lock or a leader's work lease.
- * Begin with {@link LeasedMethodInterceptor}. Internal: may change in any version.
+ * Begin with {@link LeasedMethodInterceptor}.
  */
 @NullMarked
 package io.quorumlock.spring.method.call;

@@ -1,6 +1,7 @@
 /**
+ * This package is internal and may change in any version.
+ * <p>
  * Starts and ends the observation of a call. Begin with {@link CallObservations}.
- * Internal: may change in any version.
  */
 @NullMarked
 package io.quorumlock.spring.observation.call;
