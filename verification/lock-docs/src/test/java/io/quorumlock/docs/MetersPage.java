@@ -38,9 +38,8 @@ final class MetersPage {
 			[#store]
 			== The store
 
-			A xref:glossary.adoc#node[node] is a server of the store, and never an instance of your application. The
-			meters of nodes exist from startup. `lock.audit.broken` exists if the application has an
-			xref:operations.adoc#audit[audit log].
+			The meters of xref:glossary.adoc#node[nodes], which are the servers of the store, exist from startup.
+			`lock.audit.broken` exists if the application has an xref:operations.adoc#audit[audit log].
 
 			%s
 			The tag `cause` of `lock.node.quarantines` says why the node was xref:glossary.adoc#quarantine[quarantined]:
@@ -67,9 +66,8 @@ final class MetersPage {
 			[#leaders]
 			== Leaders
 
-			The gauges of a role exist from the moment when the application is ready, and its counters and timers appear
-			with their first value. The glossary explains xref:glossary.adoc#role[roles and terms], and
-			xref:leaders.adoc#listeners[Leaders and listeners] describes the listener containers.
+			The gauges of a xref:glossary.adoc#role[role] exist from the moment when the application is ready, and its
+			counters and timers appear with their first value.
 
 			%s""";
 

@@ -6,6 +6,7 @@ import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,74 +23,68 @@ import org.springframework.boot.json.JsonParserFactory;
  */
 final class PropertiesPage {
 
-	/** The properties that stand first, in this order, and in no other section. */
-	private static final List<String> COMMON = List.of("lock.enabled", "lock.nodes", "lock.namespace",
-			"lock.lease-time", "lock.wait-time", "lock.max-hold", "lock.fence-transactions", "lock.allow-failover",
-			"lock.jdbc.initialize-schema", "lock.restart-guard");
-
-	/** The sections, the more special ones first. */
-	private static final List<String> PREFIXES = List.of("lock.leader.roles.", "lock.leader.", "lock.locks.",
-			"lock.policy.", "lock.audit.", "lock.clock-drift.", "lock.retry.", "lock.", "management.");
-
-	/** The order in which they stand. */
-	private static final List<String> ORDER = List.of("lock.", "lock.locks.", "lock.policy.", "lock.clock-drift.",
-			"lock.retry.", "lock.leader.", "lock.leader.roles.", "lock.audit.", "management.");
-
-	private static final Map<String, String> TITLES = Map.of("lock.", "Locks and the store", "lock.locks.",
-			"Settings for one lock", "lock.policy.", "Limits on names and times", "lock.clock-drift.", "Clock drift",
-			"lock.retry.", "Pauses between attempts", "lock.leader.", "Leader election", "lock.leader.roles.",
-			"Settings for one role", "lock.audit.", "Audit events", "management.",
-			"Actuator endpoints and health indicators");
-
-	/** The text above the table or list of each section. */
-	private static final Map<String, String> INTRODUCTIONS = Map.of("lock.", """
-			These properties configure the store and all locks, in addition to the <<common,common properties>>.
-			A property that has _node_ in its name refers to a server of the store, and never to an instance of
-			your application.
-			""", "lock.locks.", """
-			These properties apply to the locks with one name, whatever their keys are. Replace `<name>` with
-			the lock name. They override the attributes of the annotation, so you can tune a lock without
-			changing the code. A property that you leave out keeps the value of the annotation, or else the
-			default for all locks.
-			""", "lock.policy.", """
-			These properties limit which locks the application may take, and for how long. If a property or an
-			annotation violates a limit, the application fails to start. A call of the `LockManager` that
-			violates a limit throws an exception.
-			""", "lock.clock-drift.", """
-			No two clocks run at exactly the same rate, so a holder treats its lock as expired slightly before
-			the store does. These properties set that safety margin.
-			""", "lock.retry.", """
-			While a call waits for a lock that is taken, it tries again after pauses that grow. These properties
-			set the length of the pauses. You rarely need to change them.
-			""", "lock.leader.", """
-			These properties are the defaults for all roles. See xref:leaders.adoc[Leaders and listeners] for
-			examples.
-			""", "lock.leader.roles.", """
-			Each of these properties overrides the property of the same name under `lock.leader` for one role.
-			Replace `<role>` with the name of the role.
-			""", "lock.audit.", """
-			These properties choose where the audit events of locks are kept, and for how long.
-			""", "management.", """
-			These properties work in the same way as those for Spring Boot's own endpoints and health
-			indicators. By default, the endpoints are `read_only` and their responses are not cached, and the
-			health indicators are enabled. See xref:operations.adoc#endpoints[Operations] for how to expose the
-			endpoints.
-			""");
+	private static final List<Section> SECTIONS = List.of(
+			new Section("common", "Common properties",
+					List.of("lock.enabled", "lock.nodes", "lock.namespace", "lock.lease-time", "lock.wait-time",
+							"lock.max-hold", "lock.fence-transactions", "lock.allow-failover",
+							"lock.jdbc.initialize-schema", "lock.restart-guard"),
+					"""
+							Most applications need only some of these properties. xref:stores.adoc#which-store[Stores]
+							explains which store the library chooses if you name none.
+							"""),
+			new Section("lock", "Locked methods and transactions",
+					List.of("lock.transaction", "lock.refresh-entities", "lock.fence-wait-time", "lock.confirm-release",
+							"lock.problemdetails.", "lock.advisor-order"),
+					""),
+			new Section("lock-locks", "Settings for one lock", List.of("lock.locks."), """
+					These properties apply to the locks with one name, whatever their keys are. Replace `<name>` with
+					the lock name. They override the attributes of the annotation, so you can tune a lock without
+					changing the code. A property that you leave out keeps the value of the annotation, or else the
+					default for all locks.
+					"""),
+			new Section("store", "Every store",
+					List.of("lock.startup-check", "lock.instance-id", "lock.quorum", "lock.store-timeout",
+							"lock.node-timeout", "lock.min-node-timeout", "lock.node-set-conflict", "lock.roll-call"),
+					"""
+							A _node_ is a server of the store, and never an instance of your application.
+							"""),
+			new Section("redis", "Redis",
+					List.of("lock.username", "lock.password", "lock.ssl.", "lock.replicas", "lock.parts"), ""),
+			new Section("lock-jdbc", "Databases", List.of("lock.jdbc."), ""),
+			new Section("lock-mongodb", "MongoDB", List.of("lock.mongodb."), ""),
+			new Section("lock-etcd", "etcd", List.of("lock.etcd."), ""),
+			new Section("lock-leader", "Leader election", List.of("lock.leader."), """
+					These properties are the defaults for all xref:leaders.adoc[roles].
+					"""), new Section("lock-leader-roles", "Settings for one role", List.of("lock.leader.roles."), """
+					Each of these properties overrides the property of the same name under `lock.leader` for one role.
+					Replace `<role>` with the name of the role.
+					"""), new Section("lock-policy", "Limits on names and times", List.of("lock.policy."), """
+					If a property or an annotation violates one of these limits, the application fails to start. A
+					call of the `LockManager` that violates a limit throws an exception.
+					"""), new Section("lock-audit", "Audit events", List.of("lock.audit."), ""),
+			new Section("management", "Actuator endpoints and health indicators", List.of("management."), """
+					These properties work in the same way as those for Spring Boot's own endpoints and health
+					indicators. By default, the endpoints are `read_only` and their responses are not cached, and the
+					health indicators are enabled. See xref:operations.adoc#endpoints[Operations] for how to expose
+					the endpoints.
+					"""),
+			new Section("migration", "Migrating and upgrading",
+					List.of("lock.mode", "lock.shedlock.", "lock.former-array-keys"), ""),
+			new Section("lock-clock-drift", "Clocks", List.of("lock.clock-drift.", "lock.max-clock-skew"), """
+					No two clocks run at exactly the same rate, so a holder treats its lock as expired slightly before
+					the store does. The properties under `lock.clock-drift` set that safety margin.
+					"""), new Section("lock-retry", "Pauses between attempts", List.of("lock.retry."), """
+					While a call waits for a lock that is taken, it tries again after pauses that grow. You rarely
+					need to change them.
+					"""));
 
 	private PropertiesPage() {
 	}
 
 	static String text() {
-		List<Row> all = rows();
-		Map<String, Map<String, Row>> sections = all.stream()
-			.filter((row) -> !COMMON.contains(row.name()))
-			.collect(
-					Collectors.groupingBy(
-							(row) -> PREFIXES.stream()
-								.filter((prefix) -> row.name().startsWith(prefix))
-								.findFirst()
-								.orElseThrow(),
-							Collectors.toMap(Row::name, (row) -> row, (one, two) -> one, TreeMap::new)));
+		Map<String, List<Row>> groups = rows().stream()
+			.sorted(Comparator.comparing(Row::name))
+			.collect(Collectors.groupingBy(PropertiesPage::bestMatch));
 		StringBuilder text = new StringBuilder("""
 				= Configuration properties and attributes
 				// Written by GeneratedPageTests from the configuration metadata. Do not edit.
@@ -99,25 +94,26 @@ final class PropertiesPage {
 				_store_, _lease_ and _role_.
 
 				Write each duration with a unit, such as `500ms`, `30s`, `10m` or `1h`.
-
-				[#common]
-				== Common properties
-
-				Most applications need only a few properties, and these ten are the most common ones.
-				xref:stores.adoc#which-store[Stores] explains which store the library chooses if you name none.
-
 				""");
-		text.append(table(COMMON.stream()
-			.map((name) -> all.stream().filter((row) -> row.name().equals(name)).findFirst().orElseThrow())
-			.toList()));
-		for (String prefix : ORDER) {
-			String anchor = prefix.replaceAll("\\W", "-").replaceAll("-$", "");
-			text.append("\n[#%s]\n== %s\n\n".formatted(anchor, TITLES.get(prefix)));
-			Collection<Row> rows = sections.get(prefix).values();
-			boolean isList = prefix.equals("lock.leader.roles.") || prefix.equals("management.");
-			text.append(INTRODUCTIONS.get(prefix)).append('\n').append(isList ? list(rows) : table(rows));
+		for (Section section : SECTIONS) {
+			text.append("\n[#%s]\n== %s\n\n".formatted(section.anchor(), section.title()));
+			if (!section.introduction().isEmpty()) {
+				text.append(section.introduction()).append('\n');
+			}
+			List<Row> rows = section.names().stream().flatMap((name) -> groups.get(name).stream()).toList();
+			boolean isList = List.of("lock-leader-roles", "management").contains(section.anchor());
+			text.append(isList ? list(rows) : table(rows));
 		}
 		return text.toString();
+	}
+
+	/** Returns the longest name or prefix in the sections that matches a property. */
+	private static String bestMatch(Row row) {
+		return SECTIONS.stream()
+			.flatMap((section) -> section.names().stream())
+			.filter((name) -> name.endsWith(".") ? row.name().startsWith(name) : row.name().equals(name))
+			.max(Comparator.comparing(String::length))
+			.orElseThrow(() -> new IllegalStateException("Add " + row.name() + " to PropertiesPage.SECTIONS"));
 	}
 
 	private static String table(Collection<Row> rows) {
@@ -187,6 +183,17 @@ final class PropertiesPage {
 			}
 		}
 		return entries;
+	}
+
+	/**
+	 * A section of the page.
+	 *
+	 * @param anchor what links name
+	 * @param title the heading
+	 * @param names its properties in their order; a name that ends with a dot is a prefix
+	 * @param introduction the text above the properties, which may be empty
+	 */
+	private record Section(String anchor, String title, List<String> names, String introduction) {
 	}
 
 }
