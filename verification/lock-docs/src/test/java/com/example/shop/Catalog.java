@@ -15,13 +15,11 @@ class Catalog {
 	private static final int PAGES = 20;
 
 	// tag::checkpoint[]
-	// tag::scheduled[]
 	@Scheduled(cron = "0 0 * * * *")
 	@DistributedLock("catalog")
 	public void refresh() {
 		importPages();
 	}
-	// end::scheduled[]
 
 	private void importPages() {
 		Checkpoint done = Lease.current().checkpoint("page");

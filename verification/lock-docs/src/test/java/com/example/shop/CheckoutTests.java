@@ -13,7 +13,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * The first test of a user.
  */
-// tag::first-test[]
 @SpringBootTest
 @AutoConfigureTestLocks
 class CheckoutTests {
@@ -26,4 +25,3 @@ class CheckoutTests {
 	}
 
 }
-// end::first-test[]

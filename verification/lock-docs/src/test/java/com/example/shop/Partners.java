@@ -26,12 +26,10 @@ class Partners {
 	}
 	// end::due[]
 
-	// tag::items[]
 	@Scheduled(fixedDelay = 60_000)
 	public void sync() {
 		this.jobs.forEach("sync", tenantIds(), this::syncTenant);
 	}
-	// end::items[]
 
 	// tag::permits[]
 	@DistributedLock(name = "partner", permits = 3)

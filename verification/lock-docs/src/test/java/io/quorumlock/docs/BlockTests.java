@@ -85,17 +85,14 @@ class BlockTests {
 
 	@Test
 	void everyTypeHasItsImport() {
-
-		Page summary = Page.summary();
-		assertThat(imports(summary)).containsAll(needed(java().filter((block) -> block.page().equals(summary))))
-			.isSubsetOf(needed(java()));
-	}
-
-	private static Set<String> imports(Page page) {
-		return page.text()
-			.lines()
-			.filter((line) -> line.startsWith("import io.quorumlock"))
-			.collect(Collectors.toCollection(TreeSet::new));
+		String guide = Page.reference()
+			.stream()
+			.filter((page) -> !page.path().startsWith(Page.DESIGN))
+			.map(Page::text)
+			.collect(Collectors.joining());
+		// The guide shows the import, or names the package in its text
+		assertThat(needed(java())).isNotEmpty()
+			.allMatch((type) -> guide.contains(type) || guide.contains("`" + type.replaceFirst("\\.\\w+$", "`")));
 	}
 
 	private static Set<String> needed(Stream<Block> blocks) {
@@ -107,7 +104,7 @@ class BlockTests {
 			.filter((source) -> !Page.read(source).text().contains("\n@Deprecated"))
 			.map((source) -> PUBLISHED.matcher(source.toString().replace('\\', '/')))
 			.filter((source) -> source.matches() && words.contains(source.group(2)))
-			.map((source) -> "import " + source.group(1).replace('/', '.') + source.group(2) + ";")
+			.map((source) -> source.group(1).replace('/', '.') + source.group(2))
 			.collect(Collectors.toCollection(TreeSet::new));
 	}
 

@@ -46,6 +46,8 @@ class ReferenceTests {
 	/** Where the HTML version has the Javadoc, seen from a page. */
 	private static final String JAVADOC = "apidocs/";
 
+	private static final Path OFFERED = Page.ROOT.resolve("verification/lock-compatibility/src/offered/types.txt");
+
 	/** A file or folder of the repository. */
 	private static final Pattern FILE = Pattern
 		.compile("`((?:src|sample-app|lock-[a-z-]+)/(?!target)[^`\\s<*…]+|[A-Z]+\\.md)`");
@@ -105,7 +107,7 @@ class ReferenceTests {
 		String type = Path.of(names[names.length - 1]).getFileName().toString();
 		String declaration = type.equals("package-info") ? "package "
 				: "(?:class|interface|enum|record) " + type + "\\b";
-		return SOURCES.values()
+		return isOffered(names[0]) && SOURCES.values()
 			.stream()
 			.flatMap(List::stream)
 			.filter((path) -> path.endsWith("src/main/java/" + names[0] + ".java"))
@@ -113,6 +115,14 @@ class ReferenceTests {
 			.filter((source) -> type.equals("package-info") || source.contains("\npublic "))
 			.filter(Pattern.compile(declaration).asPredicate())
 			.anyMatch((source) -> source.contains(" " + member.replaceFirst("\\(.*", "(")));
+	}
+
+	/** The Javadoc has only the offered types and their packages. */
+	private static boolean isOffered(String source) {
+		String line = source.replaceFirst("[\\w-]+$", "(\\\\*|$0)( .*)?")
+			.replace("package-info", "\\w+")
+			.replace("/", "\\.");
+		return Page.read(OFFERED).text().lines().anyMatch(Pattern.compile(line).asMatchPredicate());
 	}
 
 	private static Set<String> anchors(Path file) {
@@ -198,6 +208,27 @@ class ReferenceTests {
 		assertThat(navigation).filteredOn((target) -> target.startsWith(JAVADOC))
 			.isNotEmpty()
 			.allMatch((target) -> isThere(index, target));
+	}
+
+	@Test
+	void summaryOnlyLinksToThePagesOfTheGuide() {
+		String summary = Page.summary().text();
+		assertThat(summary.substring(summary.indexOf("\n## ")).lines())
+			.allMatch((line) -> line.matches("|## .+|- \\[.+]\\(\\S+\\)(: .+)?"));
+		assertThat(Page.reference()).filteredOn((page) -> !page.path().startsWith(Page.DESIGN))
+			.map((page) -> page.name().replace(".adoc", ".html"))
+			.allMatch((name) -> name.equals("index.html") || summary.contains("(" + name + ")"));
+	}
+
+	@Test
+	void packagesWhoseJavadocIsRecommendedArePublished() {
+		Pattern advice = Pattern.compile("Javadoc\\s+of\\s+(?:the\\s+package\\s+)?`(io\\.quorumlock[a-z.]*)`");
+		assertThat(Page.reference()
+			.stream()
+			.filter((page) -> !page.path().startsWith(Page.DESIGN))
+			.flatMap((page) -> advice.matcher(page.text()).results())
+			.map((found) -> found.group(1).replace('.', '/'))).isNotEmpty()
+			.allMatch((folder) -> isInTheJavadoc(folder + "/package-summary.html", ""));
 	}
 
 	@Test
