@@ -230,6 +230,12 @@
 								<binaryCompatible>true</binaryCompatible>
 								<sourceCompatible>true</sourceCompatible>
 							</overrideCompatibilityChangeParameter>
+							<overrideCompatibilityChangeParameter>
+								<!-- Callers and implementations keep working, as they do when a default method is added -->
+								<compatibilityChange>METHOD_ABSTRACT_NOW_DEFAULT</compatibilityChange>
+								<binaryCompatible>true</binaryCompatible>
+								<sourceCompatible>true</sourceCompatible>
+							</overrideCompatibilityChangeParameter>
 						</overrideCompatibilityChangeParameters>
 					</parameter>
 					<skipHtmlReport>true</skipHtmlReport>
