@@ -40,7 +40,7 @@ abstract class EveryWayContract {
 
 	private static final String WARNED = "Warning";
 
-	private static final String SILENT = "Limit";
+	private static final String SILENT = "Silent";
 
 	/** From the best to the worst. */
 	private static final List<String> CELLS = List.of(COUNTED, REFUSED, WARNED, SILENT);
