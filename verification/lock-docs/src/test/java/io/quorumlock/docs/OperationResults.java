@@ -26,6 +26,7 @@ final class OperationResults {
 
 			### Memory on Redis
 
+			As a rule of thumb, a lock takes 150 bytes on a Redis server until a minute after its release.
 			`FencedRedis` needs about %s bytes for the highest token of a key with a UUID
 			(`-Dworkloads=fenced-values`). At 100 new keys a second, the tokens of a week take 16 GB.
 

@@ -32,8 +32,9 @@ final class RecoveryResults {
 			```
 
 			The time for a replica under the same address comes from the [failure
-			scenarios](#lost-updates-under-failures), and the times for 100 instances from `.ci/deep fleet`. The range
-			for MongoDB covers the elections that we have seen, and `-Dworkloads=frozen-primary` measures ten more.
+			scenarios](#lost-updates-under-failures), and counts from the kill of the primary. The times for 100
+			instances come from `.ci/deep fleet`. The range for MongoDB covers the elections that we have seen, and
+			`-Dworkloads=frozen-primary` measures ten more.
 			""";
 
 	private RecoveryResults() {

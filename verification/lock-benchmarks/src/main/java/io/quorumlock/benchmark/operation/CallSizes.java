@@ -94,6 +94,8 @@ final class CallSizes implements AutoCloseable {
 			addKept(table, "A minute of an idle instance", shop.costOf(IDLE_SECONDS / 60.0, () -> pause(IDLE_SECONDS)));
 			Leadership role = shop.context.getBean(LeaderElection.class).campaign("reports");
 			Await.until("the instance leads", role::isLeader);
+			// Leaves out what a new leader writes once
+			pause(5);
 			addKept(table, "A minute of an idle leader", shop.costOf(IDLE_SECONDS / 60.0, () -> pause(IDLE_SECONDS)));
 		}
 	}
