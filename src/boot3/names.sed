@@ -41,7 +41,6 @@ s/(<shedlock.version>)[^<]*/\16.10.0/
 s/"#maybe\?\.length/"#maybe.get().length/
 s/"masterreplica\.nodes=127.0.0.1:" \+ gone \+ ",/"url=redis:\/\//
 s/redis\.masterreplica/redis.cluster/g
-/assertShown\(context, "curl .localhost:8080.actuator.auditevents/,/;$/d
 s/assertThat\(value\(connections\(Wrapper\.AOP\.around\(pool\)\), query\)\)/if (!change.startsWith("set role")) &/
 
 # Lettuce 6 lacks this class, and NodeOptions does without it at run time

@@ -178,7 +178,7 @@ class CanILoseAnUpdateTests {
 
 	/** Compares each library with the row of the table that has this head. */
 	private Stream<DynamicTest> published(String head) {
-		return DynamicTest.stream(LIBRARIES.stream(), (library) -> library, (library) -> assertPublished(library, head));
+		return DynamicTest.stream(LIBRARIES.stream(), (name) -> name, (name) -> assertPublished(name, head));
 	}
 
 	private void assertPublished(String library, String head) throws Exception {

@@ -31,6 +31,7 @@ import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.skyscreamer.jsonassert.JSONAssert;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.actuate.autoconfigure.audit.AuditEventsEndpointAutoConfiguration;
@@ -124,7 +125,7 @@ class OperationsWalkTests {
 				(seen) -> seen.contains("\"type\":\"LOCK_FORCED\""));
 		assertShown("curl 'localhost:8080/actuator/auditevents?type=LOCK_FORCED'");
 		String events = body(context, "/actuator/auditevents?type=LOCK_FORCED");
-		assertThat(normalized(context, events)).isEqualTo(pretty(AUDIT));
+		JSONAssert.assertEquals(AUDIT, normalized(context, events), true);
 		try (Lease successor = locks.acquire(LeaseRequest.of("orders", "42"))) {
 			assertThat(release(context, token.value()).statusCode()).isEqualTo(409);
 			assertThat(successor.isHeld()).isTrue();
