@@ -4,31 +4,24 @@ import java.util.List;
 
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.FreePorts;
-import net.bytebuddy.ByteBuddy;
 import org.junit.jupiter.api.Test;
+import redis.clients.jedis.Jedis;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link JedisCheckAutoConfiguration}, with an empty class in the place of
- * Jedis. {@code src/starters/run} follows the remedy with the real client.
+ * Tests for {@link JedisCheckAutoConfiguration}. {@code src/starters/run} follows the
+ * remedy in an application.
  */
 class JedisCheckAutoConfigurationTests {
 
-	private static final ClassLoader WITH_JEDIS = new ByteBuddy().subclass(Object.class)
-		.name("redis.clients.jedis.Jedis")
-		.make()
-		.load(JedisCheckAutoConfigurationTests.class.getClassLoader())
-		.getLoaded()
-		.getClassLoader();
-
 	private final ApplicationContextRunner withoutSpringData = new ApplicationContextRunner()
-		.withClassLoader(WITH_JEDIS)
 		.withConfiguration(AutoConfigurations.of(JedisCheckAutoConfiguration.class));
 
 	private final ApplicationContextRunner runner = this.withoutSpringData
@@ -43,7 +36,7 @@ class JedisCheckAutoConfigurationTests {
 
 	@Test
 	void isSilentWithoutJedis() {
-		assertThat(warnings(this.runner.withClassLoader(getClass().getClassLoader()))).isEmpty();
+		assertThat(warnings(this.runner.withClassLoader(new FilteredClassLoader(Jedis.class)))).isEmpty();
 	}
 
 	@Test
