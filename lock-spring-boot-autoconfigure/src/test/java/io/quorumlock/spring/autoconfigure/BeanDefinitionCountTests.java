@@ -29,7 +29,7 @@ class BeanDefinitionCountTests {
 	private final WebApplicationContextRunner service = new WebApplicationContextRunner()
 		.withClassLoader(new FilteredClassLoader("io.lettuce", "com.mongodb", "org.springframework.data",
 				"org.springframework.kafka", "org.springframework.amqp", "org.springframework.jms",
-				"org.springframework.web.reactive", "org.springframework.test"))
+				"org.springframework.web.reactive", "org.springframework.test", "redis.clients"))
 		.withConfiguration(AutoConfigurations.of(AopAutoConfiguration.class, DataSourceAutoConfiguration.class,
 				ConfigurationPropertiesAutoConfiguration.class))
 		.withBean(SimpleMeterRegistry.class);
