@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.spring.versions.Store.Product;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.junit.Installed;
@@ -107,7 +108,8 @@ class MixedVersionsTests {
 		Stream<Path> sources = Stream.of(jvmOf(release).ask("code-sources").split(" "))
 			.map((url) -> Path.of(URI.create(url.replaceAll("^jar:|!?/" + CounterApplication.PACKAGE + "$", ""))));
 		assertThat(sources).containsOnly(ReleasedJars.jar(release).toRealPath(),
-				ReleasedJars.location(CounterApplication.class), ReleasedJars.location(Await.class));
+				ReleasedJars.location(CounterApplication.class), ReleasedJars.location(Unhurried.class),
+				ReleasedJars.location(Await.class));
 	}
 
 	@ParameterizedTest
