@@ -235,7 +235,7 @@ class ReferenceTests {
 	void onlyTheArchitectureNamesTests() {
 		assertThat(Page.reference()).filteredOn((page) -> TEST.matcher(page.prose()).find())
 			.extracting(Page::name)
-			.isSubsetOf("architecture.adoc");
+			.containsExactly("architecture.adoc");
 	}
 
 }
