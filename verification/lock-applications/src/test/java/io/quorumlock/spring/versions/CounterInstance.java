@@ -71,6 +71,14 @@ final class CounterInstance implements AutoCloseable {
 		});
 	}
 
+	/**
+	 * Waits until a new instance has read the pause that another one has saved. It knows
+	 * of no pause until it is connected, which may be after its start.
+	 */
+	void awaitPauseOf(String instance) {
+		Await.until("the instance has read the pause", () -> ask("catalog paused-by"), instance::equals);
+	}
+
 	/** Freezes the process while something happens. */
 	void pauseDuring(Runnable action) {
 		this.jvm.pause();

@@ -85,7 +85,7 @@ class SavedStateSurvivesTests {
 			try (CounterInstance rolledBack = CounterInstance.released("0.4", folder.resolve("number"),
 					(line) -> false)) {
 				rolledBack.run(startRelease);
-				assertThat(rolledBack.ask("catalog paused-by")).isEqualTo("first");
+				rolledBack.awaitPauseOf("first");
 				rolledBack.run("catalog resume");
 			}
 			try (ConfigurableApplicationContext context = start(server.url(), "upgraded-again")) {

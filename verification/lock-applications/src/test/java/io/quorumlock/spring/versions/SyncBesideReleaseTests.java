@@ -49,7 +49,7 @@ class SyncBesideReleaseTests {
 			try (CounterInstance rolledBack = CounterInstance.released("1.0-rc2", folder.resolve("number"),
 					(line) -> false)) {
 				rolledBack.run("start " + String.join(" ", arguments(redis, "rolled-back")));
-				assertThat(rolledBack.ask("catalog paused-by")).isEqualTo("first");
+				rolledBack.awaitPauseOf("first");
 			}
 			assertThat(runs).hasValue(1);
 			assertThat(redis.server(0).execute("HEXISTS lock:{0}:v1 sync:shop")).isEqualTo(":1");
