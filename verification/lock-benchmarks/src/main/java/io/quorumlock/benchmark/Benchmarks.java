@@ -108,11 +108,8 @@ final class Benchmarks {
 		Report report = new Report(publish ? List.of(target, published) : List.of(target), page.head(),
 				publish && isPartial);
 		report.fact("Processor cores", Integer.toString(Runtime.getRuntime().availableProcessors()));
-		// The tables of that page come from separate runs
-		if (page != ResultPage.OPERATION) {
-			report.fact("Java", Runtime.version().toString());
-			report.fact("Operating system", System.getProperty("os.name") + " " + System.getProperty("os.version"));
-		}
+		report.fact("Java", Runtime.version().toString());
+		report.fact("Operating system", System.getProperty("os.name") + " " + System.getProperty("os.version"));
 		return report;
 	}
 

@@ -1,5 +1,7 @@
 package io.quorumlock.docs;
 
+import java.time.Duration;
+
 import io.quorumlock.docs.ResultFile.Table;
 
 /**
@@ -12,13 +14,13 @@ final class OperationResults {
 
 			### A call on PostgreSQL
 
-			One instance with the default settings made calls with UUIDs as keys on PostgreSQL 14
+			One instance made calls with UUIDs as keys on PostgreSQL 14, and waited for each release
 			(`-Dworkloads=call-sizes`). A call adds rows only if its key is new. The sizes include the indexes, and the
 			WAL has no images of full pages.
 
 			%s
-			At 100 new keys a second, the rows of fenced transactions therefore take about 12 GB. With ten million
-			old rows and fenced transactions beside it, the cleanup deleted about %s of them a second on PostgreSQL,
+			At 100 new keys a second, the rows of fenced transactions therefore take about %s GB. With ten million
+			old rows and fenced transactions beside it, the cleanup deleted %s of them a second on PostgreSQL,
 			and %s on MariaDB (`-Dworkloads=fence-cleanup`).
 
 			After 1,000 calls for one lock under an open snapshot, a fenced transaction took %s times as long as
@@ -26,9 +28,9 @@ final class OperationResults {
 
 			### Memory on Redis
 
-			As a rule of thumb, a lock takes 150 bytes on a Redis server until a minute after its release.
-			`FencedRedis` needs about %s bytes for the highest token of a key with a UUID
-			(`-Dworkloads=fenced-values`). At 100 new keys a second, the tokens of a week take 16 GB.
+			With UUIDs as keys, a lock takes %s bytes on a Redis server until at least a minute after its release, and
+			`FencedRedis` needs %s bytes for the highest token of a key (`-Dworkloads=redis-memory`). At 100 new keys a
+			second, the tokens of a week take %s GB.
 
 			### Thousands of jobs
 
@@ -47,7 +49,7 @@ final class OperationResults {
 
 			The table shows the traffic in both directions, with the default settings (`-Dworkloads=fleet-traffic`).
 			The figures for a start cover all instances in the next three seconds on Redis, and five on PostgreSQL.
-			They include the routine work of the idle instances, and vary widely.
+			They include the routine work of the idle instances, and vary widely. The machine was busy with other work.
 
 			%s
 			The command `.ci/deep fleet` takes a hundred instances through a rolling update and a crash of their
@@ -61,7 +63,6 @@ final class OperationResults {
 
 			The table compares the medians of a transaction with and without the refresh, on a local PostgreSQL
 			(`-Dworkloads=entity-refresh`). The cost depends on how many entities of one type the caller has loaded.
-			Without the refresh, a locked call took 1.0 to 1.6 ms.
 
 			%s
 			### Checking the votes on Redis
@@ -78,6 +79,10 @@ final class OperationResults {
 			nodes, and its requests grow with the square of their number.
 			""";
 
+	private static final String TOKEN = "Token of `FencedRedis`";
+
+	private static final double KEYS_OF_A_WEEK = 100.0 * Duration.ofDays(7).toSeconds();
+
 	private final ResultFile file = ResultFile.read("operation.md");
 
 	private OperationResults() {
@@ -89,12 +94,26 @@ final class OperationResults {
 
 	private String sections() {
 		return String.join("\n",
-				SIZING.formatted(table("call-sizes"), figure("fence-cleanup", "PostgreSQL"),
-						figure("fence-cleanup", "MariaDB"), figure("open-snapshot", "Lock with a fenced transaction"),
-						figure("open-snapshot", "Writer with a fenced transaction"), figure("fenced-values", "Redis"),
+				SIZING.formatted(table("call-sizes"), gigabytesOfAWeek(bytesOfFenceRow()),
+						figure("fence-cleanup", "PostgreSQL"), figure("fence-cleanup", "MariaDB"),
+						figure("open-snapshot", "Lock with a fenced transaction"),
+						figure("open-snapshot", "Writer with a fenced transaction"),
+						figure("redis-memory", "Released lock"), figure("redis-memory", TOKEN),
+						gigabytesOfAWeek(this.file.table("redis-memory").number(TOKEN, "Bytes for each key")),
 						table("many-jobs")),
 				FLEET.formatted(table("fleet-traffic")),
-				OVERHEAD.formatted(table("entity-refresh"), table("vote-checks")), table("node-sync"));
+				OVERHEAD.formatted(table("entity-refresh"), table("vote-checks")), table("node-sync"),
+				ResultsPage.source(this.file, "those of the build and of `.ci/install`"));
+	}
+
+	private double bytesOfFenceRow() {
+		Table table = this.file.table("call-sizes");
+		String cell = table.wholeCell("Lock with a fenced transaction", "Rows for a week");
+		return 1000 * Double.parseDouble(cell.replaceFirst(".*\\((.+) kB\\)", "$1"));
+	}
+
+	private static long gigabytesOfAWeek(double bytesOfKey) {
+		return Math.round(bytesOfKey * KEYS_OF_A_WEEK / 1e9);
 	}
 
 	private String table(String workload) {

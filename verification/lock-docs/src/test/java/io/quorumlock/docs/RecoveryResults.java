@@ -1,5 +1,9 @@
 package io.quorumlock.docs;
 
+import java.util.LongSummaryStatistics;
+
+import io.quorumlock.docs.ResultFile.Table;
+
 /**
  * The section of {@link ResultsPage} on the time without locks. Most of its figures are
  * copied from the output of the commands that it names.
@@ -22,7 +26,7 @@ final class RecoveryResults {
 			| Redis | The server loses its data, and the roll call cannot help. | 30.1 to 30.2 |
 			| PostgreSQL, 100 instances | The server crashes. | 9 |
 			| Redis, 100 instances | The server crashes. | 2 |
-			| MongoDB | The primary freezes. | 16 to 25 |
+			| MongoDB | The primary freezes. | %d to %d |
 
 			Most times are from one run each, in which three instances with two callers each competed for one lock.
 			They count from the moment at which the server accepted connections again. This test prints them:
@@ -33,15 +37,20 @@ final class RecoveryResults {
 
 			The time for a replica under the same address comes from the [failure
 			scenarios](#lost-updates-under-failures), and counts from the kill of the primary. The times for 100
-			instances come from `.ci/deep fleet`. The range for MongoDB covers the elections that we have seen, and
-			`-Dworkloads=frozen-primary` measures ten more.
+			instances come from `.ci/deep fleet`. The range for MongoDB covers %d elections on a busy machine, and
+			counts from the freeze until the leases of five instances were renewed again (`-Dworkloads=frozen-primary`).
 			""";
 
 	private RecoveryResults() {
 	}
 
 	static String text() {
-		return TEXT;
+		Table elections = ResultFile.read("operation.md").table("frozen-primary");
+		LongSummaryStatistics pauses = elections.rowNames()
+			.stream()
+			.mapToLong((election) -> Math.round(elections.number(election, "Pause [s]")))
+			.summaryStatistics();
+		return TEXT.formatted(pauses.getMin(), pauses.getMax(), pauses.getCount());
 	}
 
 }

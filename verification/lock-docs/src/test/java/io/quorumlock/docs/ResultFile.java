@@ -74,10 +74,14 @@ record ResultFile(String path, String text) {
 
 		/** Returns a cell, without the range in brackets that follows a median. */
 		String cell(String row, String column) {
+			return wholeCell(row, column).replaceFirst(" \\(.*", "");
+		}
+
+		String wholeCell(String row, String column) {
 			if (!rowNames().contains(row) || !this.columns.contains(column)) {
 				throw new IllegalStateException("'%s' has no cell for %s and %s".formatted(this.heading, row, column));
 			}
-			return this.rows.get(rowNames().indexOf(row)).get(this.columns.indexOf(column)).replaceFirst(" \\(.*", "");
+			return this.rows.get(rowNames().indexOf(row)).get(this.columns.indexOf(column));
 		}
 
 		/** Returns the number with which a cell begins. */

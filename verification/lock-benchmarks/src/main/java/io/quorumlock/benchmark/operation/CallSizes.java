@@ -43,7 +43,8 @@ final class CallSizes implements AutoCloseable {
 	private final ConfigurableApplicationContext context;
 
 	private CallSizes(Class<?> bean) {
-		this.context = Shop.start(this.server.url(), bean);
+		// Otherwise, a release may share its statement with the next call
+		this.context = Shop.start(this.server.url(), bean, "lock.confirm-release=true");
 	}
 
 	static Figures measure() {

@@ -79,8 +79,7 @@ final class FleetTraffic {
 					fleet.add(this.connect.get());
 				}
 				fleet.forEach(FleetTraffic::awaitKnown);
-				// PostgreSQL's driver sends a statement's text until it has run five
-				// times
+				// Lets PostgreSQL's driver prepare the statements on the server first
 				TimeUnit.SECONDS.sleep(IDLE_SECONDS);
 				Usage before = this.total.call();
 				TimeUnit.SECONDS.sleep(IDLE_SECONDS);

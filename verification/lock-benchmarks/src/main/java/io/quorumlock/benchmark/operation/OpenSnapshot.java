@@ -3,6 +3,7 @@ package io.quorumlock.benchmark.operation;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -14,6 +15,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 
 /** Measures how much an open snapshot slows down a busy lock on PostgreSQL. */
 final class OpenSnapshot {
+
+	/** Without it, the JIT compiler would favor the calls under the snapshot. */
+	private static final Duration WARM_UP = Duration.ofSeconds(Scale.of(25));
 
 	private OpenSnapshot() {
 	}
@@ -30,6 +34,10 @@ final class OpenSnapshot {
 	}
 
 	private static double slowdown(PostgresServer server, Consumer<String> call) throws SQLException {
+		long start = System.nanoTime();
+		while (System.nanoTime() - start < WARM_UP.toNanos()) {
+			call.accept("busy");
+		}
 		double usual = millisAfterManyCalls(call);
 		try (Connection report = server.dataSource().getConnection(); Statement statement = report.createStatement()) {
 			statement.execute("begin isolation level repeatable read; select 1");

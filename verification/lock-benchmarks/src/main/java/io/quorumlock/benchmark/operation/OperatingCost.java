@@ -13,15 +13,15 @@ import org.springframework.util.Assert;
 /** The workloads of the page on the costs of operation. Each writes one table. */
 public enum OperatingCost {
 
-	CALL_SIZES(CallSizes::measure), OPEN_SNAPSHOT(OpenSnapshot::measure), FENCED_VALUES(FencedValues::measure),
+	CALL_SIZES(CallSizes::measure), OPEN_SNAPSHOT(OpenSnapshot::measure), REDIS_MEMORY(RedisMemory::measure),
 	FENCE_CLEANUP(FenceCleanupRate::measure), MANY_JOBS(ManyJobs::measure), FLEET_TRAFFIC(FleetTraffic::measure),
 	ENTITY_REFRESH(EntityRefresh::measure), VOTE_CHECKS(VoteChecks::measure), NODE_SYNC(NodeSyncCost::measure),
 	FROZEN_PRIMARY(FrozenPrimary::measure);
 
 	/** What the page says above its tables. */
 	public static final String METHOD = """
-			Each table comes from a run of its own, and has the name of its workload as its heading.
-			[Results](../../../src/docs/results.md#sizing) describes the methods.
+			Each table has the name of its workload as its heading.
+			[Results](../../../src/docs/results.md#recovery) describes the methods.
 			""";
 
 	@SuppressWarnings("ImmutableEnumChecker")

@@ -2,6 +2,7 @@ package io.quorumlock.benchmark.transaction;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.ToLongFunction;
 
 import io.quorumlock.benchmark.operation.Figures;
@@ -31,7 +32,7 @@ public final class EntityRefresh {
 
 	private static final int CALLS = Scale.of(500);
 
-	private final Figures table = new Figures("Call", "Time added");
+	private final Figures table = new Figures("Call", "Time without the refresh [ms]", "Time added [ms]");
 
 	private final PostgresServer server;
 
@@ -54,23 +55,25 @@ public final class EntityRefresh {
 		try (var with = start(true); var without = start(false)) {
 			compare(with, without, (bank) -> depositNanos(bank, 10, false), WARM_UP);
 			for (int entities : List.of(1, 10, 100, 1000)) {
-				this.table.add("Locked, %,d loaded | %.1f ms", entities,
-						compare(with, without, (bank) -> depositNanos(bank, entities, false), CALLS).added());
+				addRow(String.format(Locale.ROOT, "Locked, %,d loaded", entities),
+						compare(with, without, (bank) -> depositNanos(bank, entities, false), CALLS));
 			}
 			compare(with, without, (bank) -> depositNanos(bank, 2, true), WARM_UP);
-			this.table.add("Locked, 2 loaded, of which another holder has changed one | %.1f ms",
-					compare(with, without, (bank) -> depositNanos(bank, 2, true), CALLS).added());
-			this.table.add("Without a lock | %.0f %%", compareUnlocked(with, without).percent());
+			addRow("Locked, 2 loaded, of which another holder has changed one",
+					compare(with, without, (bank) -> depositNanos(bank, 2, true), CALLS));
+			addRow("Without a lock", compareUnlocked(with, without));
 		}
 		this.server.execute("create schema tenant; create table tenant.account (like account)");
 		try (var with = start(true); var without = start(false)) {
-			Medians medians = compareUnlocked(with, without);
-			this.table.add("Without a lock, and the table exists in several schemas | %.2f ms, or %.0f %%",
-					medians.added(), medians.percent());
+			addRow("Without a lock, and the table exists in several schemas", compareUnlocked(with, without));
 		}
 		Assert.state(Integer.parseInt(this.server.query("select sum(balance) from account").get(0)) == this.deposits,
 				"A deposit was lost");
 		return this.table;
+	}
+
+	private void addRow(String call, Medians medians) {
+		this.table.add("%s | %.2f | %.2f", call, medians.without(), medians.with() - medians.without());
 	}
 
 	private ConfigurableApplicationContext start(boolean refresh) {
@@ -133,15 +136,6 @@ public final class EntityRefresh {
 
 	/** The milliseconds of a call with and without the refresh. */
 	private record Medians(double with, double without) {
-
-		double added() {
-			return this.with - this.without;
-		}
-
-		double percent() {
-			return 100 * added() / this.without;
-		}
-
 	}
 
 }
