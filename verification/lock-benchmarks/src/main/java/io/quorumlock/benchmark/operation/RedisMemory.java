@@ -12,6 +12,7 @@ import io.quorumlock.testkit.RedisServer;
 
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 import org.springframework.data.redis.core.StringRedisTemplate;
+import org.springframework.util.function.ThrowingConsumer;
 
 /**
  * Measures the memory in which Redis keeps a released lock, and that in which
@@ -30,14 +31,14 @@ final class RedisMemory {
 	private RedisMemory() {
 	}
 
-	static Figures measure() throws IOException, InterruptedException {
+	static Figures measure() throws IOException {
 		Figures table = new Figures("Entry", "Bytes for each key");
 		table.add("Released lock | %.0f", bytesOfLock());
 		table.add("Token of `FencedRedis` | %.0f", bytesOfToken());
 		return table;
 	}
 
-	private static double bytesOfLock() throws IOException, InterruptedException {
+	private static double bytesOfLock() throws IOException {
 		try (RedisServer server = RedisServer.start()) {
 			server.letVoteWithRollCall();
 			try (QuorumLockManager locks = RedisLocks.builder().nodes(server.uri()).namespace("shop").connect()) {
@@ -46,7 +47,7 @@ final class RedisMemory {
 		}
 	}
 
-	private static double bytesOfToken() throws IOException, InterruptedException {
+	private static double bytesOfToken() throws IOException {
 		try (RedisServer server = RedisServer.start()) {
 			LettuceConnectionFactory connections = new LettuceConnectionFactory("127.0.0.1", server.port());
 			connections.start();
@@ -60,22 +61,15 @@ final class RedisMemory {
 		}
 	}
 
-	private static double bytesOfEach(RedisServer server, int keys, Writer writer)
-			throws IOException, InterruptedException {
+	private static double bytesOfEach(RedisServer server, int keys, ThrowingConsumer<String> writer)
+			throws IOException {
 		// The first call also loads a script
-		writer.write("first");
+		writer.accept("first");
 		double before = RedisInfo.sum(server, "used_memory");
 		for (int i = 0; i < keys; i++) {
-			writer.write(UUID.randomUUID().toString());
+			writer.accept(UUID.randomUUID().toString());
 		}
 		return (RedisInfo.sum(server, "used_memory") - before) / keys;
-	}
-
-	/** Leaves an entry on the server. */
-	private interface Writer {
-
-		void write(String key) throws InterruptedException;
-
 	}
 
 }
