@@ -54,8 +54,12 @@ local now = tonumber(read[1]) * 1000000 + tonumber(read[2])
 local millis = math.floor(now / 1000)
 local answers, at = {}, 6
 
+-- One new name in so many causes a sweep. Its token and this server's clock choose it, so the nodes of a quorum sweep for
+-- different names, and the caller does not wait for any of them. The number is a prime, because tokens often end in 000.
+local names_per_sweep = 61
+
 -- The usual operations take a free name and give it back, with nobody waiting. They are done here, before Lua creates a
--- function; the first other one, and what follows it, is left to the rules below. So is one new name in 64, to sweep.
+-- function; the first other one, and what follows it, is left to the rules below. So is a new name that sweeps.
 local began, voting, swept, data, marker = match(redis.call('HGET', key, 'node') or '',
 	'^(%d+) (%d+) %d+ (%d+) %d+ (%x+) (.*)$')
 local replication = tostring(redis.pcall('INFO', 'replication'))
@@ -80,7 +84,7 @@ if marker and tonumber(began) <= now
 		if ARGV[at] == 'x' then
 			local fence, grant = match(value or '', '^(%d+) %d+ (.*)$')
 			stored = grant == lease .. ' ' .. id and fence
-		elseif value or ARGV[at + 4] % 64 > 0 then
+		elseif value or (ARGV[at + 4] + now) % names_per_sweep > 0 then
 			local token, fence = tonumber(ARGV[at + 4]), tonumber(match(value or '0', '^%d+$'))
 			stored = fence and token > fence and token > lowest and token <= now + skew
 				and ARGV[at + 5] .. ' ' .. ARGV[at + 4] .. ' ' .. lease .. ' ' .. id
@@ -473,6 +477,7 @@ end
 -- fence to all names that are not known, once that is so old that it is in nobody's way.
 local function sweep()
 	local queue = queue_rules()
+	local newest_over = now - behind
 
 	local function is_over(field, value)
 		local kind = string.sub(field, 1, 2)
@@ -485,8 +490,8 @@ local function sweep()
 		end
 		local record = kind == 'n:' and parse(value)
 		local fence = record and tonumber(record.fence)
-		if not record or fence > now - behind or record.session and session(record.session)
-			or queue.living(queue.others(record.waiters), 1)[1] then
+		if not record or fence > newest_over or record.session and session(record.session)
+			or record.waiters ~= '' and queue.living(queue.others(record.waiters), 1)[1] then
 			return false
 		end
 		status.swept = math.max(status.swept, fence)
@@ -498,10 +503,12 @@ local function sweep()
 		local found = redis.call('HSCAN', key, node().cursor, 'COUNT', 100)
 		status.cursor = found[1]
 		removed = 0
-		for i = 1, #found[2], 2 do
-			if is_over(found[2][i], found[2][i + 1]) then
-				removed = removed + redis.call('HDEL', key, found[2][i])
-				expired = expired or string.sub(found[2][i], 1, 2) == 's:'
+		local fields = found[2]
+		for i = 1, #fields, 2 do
+			-- Most fields are names that were released lately. Their value is only a number, so they need no parsing
+			if (tonumber(fields[i + 1]) or newest_over) <= newest_over and is_over(fields[i], fields[i + 1]) then
+				removed = removed + redis.call('HDEL', key, fields[i])
+				expired = expired or string.sub(fields[i], 1, 2) == 's:'
 			end
 		end
 		pages = pages + 1
@@ -581,7 +588,7 @@ local function acquire(id, lease, name, token, fence, waits)
 	end
 	local new = redis.call('HSET', key, 'n:' .. name, granted(fence, token, lease, id, waiters)) == 1
 	-- As often as names are added
-	if new and asked % 64 == 0 then
+	if new and (asked + now) % names_per_sweep == 0 then
 		sweep()
 	end
 	return '+'

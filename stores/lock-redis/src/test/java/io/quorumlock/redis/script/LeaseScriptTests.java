@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Function;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -215,6 +216,39 @@ class LeaseScriptTests extends OnVotingServer {
 		}
 		assertThat(redis.hkeys(LeaseScript.KEY)).containsExactlyInAnyOrder("node", "cause", "notes", SESSION, "n:held",
 				"n:recent");
+	}
+
+	/** A token is a time in microseconds, from a clock that may count milliseconds. */
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 64, 1000 })
+	void fewNewNamesSweepWhateverTheDistanceOfTheirTokens(int distance) {
+		long first = this.clock.micros() - 1_000_000;
+		run(1, OPEN);
+		long before = sweptPages();
+		run(1, IntStream.range(0, 610)
+			.mapToObj((i) -> acquire(1, "n" + i, first + (long) i * distance))
+			.toArray(Operation[]::new));
+		assertThat(sweptPages() - before).isEqualTo(10);
+	}
+
+	/**
+	 * If all nodes swept for the same name, its caller would have to wait for a sweep.
+	 */
+	@Test
+	void clockOfTheServerAlsoDecidesWhichNameSweeps() {
+		long token = this.clock.micros();
+		run(1, OPEN);
+		long before = sweptPages();
+		for (int i = 0; i < 61; i++) {
+			run(1, acquire(1, "n" + i, token));
+			this.clock.advance(Duration.ofNanos(1000));
+		}
+		assertThat(sweptPages() - before).isOne();
+	}
+
+	private static long sweptPages() {
+		Matcher calls = Pattern.compile("cmdstat_hscan:calls=(\\d+)").matcher(redis.info("commandstats"));
+		return calls.find() ? Long.parseLong(calls.group(1)) : 0;
 	}
 
 	@Test
