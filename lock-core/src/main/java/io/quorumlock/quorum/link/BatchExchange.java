@@ -1,6 +1,6 @@
 package io.quorumlock.quorum.link;
 
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 import io.quorumlock.node.Answer;
@@ -33,10 +33,10 @@ final class BatchExchange {
 	 */
 	BatchExchange(List<NodeRequest> requests, long number, long sentAt) {
 		this.requests = requests;
-		this.operations = new ArrayList<>(requests.size());
-		for (NodeRequest request : requests) {
-			this.operations.add(request.operation());
-		}
+		Operation[] asked = new Operation[requests.size()];
+		Arrays.setAll(asked, (i) -> requests.get(i).operation());
+		// The nodes need not copy an immutable list
+		this.operations = List.of(asked);
 		this.number = number;
 		this.sentAt = sentAt;
 	}

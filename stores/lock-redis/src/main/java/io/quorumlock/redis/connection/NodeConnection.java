@@ -1,6 +1,5 @@
 package io.quorumlock.redis.connection;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,7 +14,6 @@ import io.lettuce.core.RedisNoScriptException;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.NestedMultiOutput;
-import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.node.Answer;
@@ -48,8 +46,6 @@ import org.jspecify.annotations.Nullable;
  * the call that sends it, so the engine is not re-entered.
  */
 final class NodeConnection implements ServerConnection {
-
-	private static final byte[] DIGEST = bytes(LeaseScript.DIGEST);
 
 	/** How long a former primary has to show that it is still running. */
 	private static final Duration PING_LIMIT = Duration.ofSeconds(1);
@@ -283,7 +279,7 @@ final class NodeConnection implements ServerConnection {
 		try {
 			RedisFuture<List<Object>> sent = this.connection.async()
 				.dispatch(CommandType.EVALSHA, new NestedMultiOutput<>(StringCodec.UTF8),
-						evalshaArguments(batch.arguments));
+						new ScriptArguments(LeaseScript.DIGEST, this.key, batch.arguments));
 			if (this.settings.replicas() == 0) {
 				sent.whenComplete((reply, failure) -> arrived(batch, reply, failure));
 			}
@@ -317,19 +313,6 @@ final class NodeConnection implements ServerConnection {
 						(problem == null && replicas < needed) ? new UnconfirmedException(replicas, needed) : problem));
 			}
 		});
-	}
-
-	/** Builds the arguments as bytes, which saves Lettuce one buffer for each string. */
-	private CommandArgs<String, String> evalshaArguments(String[] arguments) {
-		CommandArgs<String, String> args = new CommandArgs<>(StringCodec.UTF8).add(DIGEST).add(1).add(bytes(this.key));
-		for (String argument : arguments) {
-			args.add(bytes(argument));
-		}
-		return args;
-	}
-
-	private static byte[] bytes(String text) {
-		return text.getBytes(StandardCharsets.UTF_8);
 	}
 
 	private void arrived(PendingBatch batch, @Nullable Object reply, @Nullable Throwable failure) {

@@ -40,6 +40,10 @@ public final class BatchCodec {
 	 */
 	private static final long LIMIT = 1L << 53;
 
+	private static final Answer GRANTED = new Answer.Granted();
+
+	private static final Answer OK = new Answer.Ok();
+
 	private final String skewMicros;
 
 	private final boolean usesRollCall;
@@ -154,15 +158,15 @@ public final class BatchCodec {
 		if (values.size() != operations.size()) {
 			return new Answer.Unanswered("reply does not have one answer for each operation");
 		}
-		List<Answer> answers = new ArrayList<>(values.size());
+		Answer[] answers = new Answer[values.size()];
 		for (int i = 0; i < values.size(); i++) {
 			Answer answer = (values.get(i) instanceof String text) ? readAnswer(text) : null;
 			if (answer == null || !isPossible(operations.get(i), answer)) {
 				return new Answer.Unanswered("reply is malformed");
 			}
-			answers.add(answer);
+			answers[i] = answer;
 		}
-		return new BatchResult.Answered(List.copyOf(answers));
+		return new BatchResult.Answered(List.of(answers));
 	}
 
 	private boolean isPossible(Operation operation, Answer answer) {
@@ -215,14 +219,20 @@ public final class BatchCodec {
 	 * itself contain spaces.
 	 */
 	private static @Nullable Answer readAnswer(String text) {
+		return switch (text) {
+			case "+" -> GRANTED;
+			case "O" -> OK;
+			case "G" -> new Answer.Gone();
+			case "N" -> new Answer.NoSession();
+			case "X" -> new Answer.NotOwner();
+			default -> readWithFields(text);
+		};
+	}
+
+	private static @Nullable Answer readWithFields(String text) {
 		String[] fields = text.split(" ", 5);
 		try {
 			return switch (fields[0]) {
-				case "O" -> (fields.length == 1) ? new Answer.Ok() : null;
-				case "G" -> (fields.length == 1) ? new Answer.Gone() : null;
-				case "+" -> (fields.length == 1) ? new Answer.Granted() : null;
-				case "N" -> (fields.length == 1) ? new Answer.NoSession() : null;
-				case "X" -> (fields.length == 1) ? new Answer.NotOwner() : null;
 				case "S" -> (fields.length == 2) ? new Answer.Stale(number(fields[1])) : null;
 				case "F" -> (fields.length == 2) ? new Answer.Free(number(fields[1])) : null;
 				case "A" -> (fields.length == 2) ? new Answer.Ahead(number(fields[1])) : null;
