@@ -2,10 +2,13 @@ package io.quorumlock.jdbc.store;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 import io.quorumlock.node.NodeRules;
@@ -14,6 +17,14 @@ import io.quorumlock.node.Operation;
 /**
  * The statement with which MySQL and MariaDB grant the names that are free, and release
  * the names that nobody waits for, without reading them first.
+ * <p>
+ * Only the update count tells what the statement has done. A row that was changed counts
+ * twice, and a row that was added or refused counts once at most, so the count cannot
+ * prove that a new name was granted. A <em>placeholder</em> therefore precedes the
+ * acquire of a name that is probably new. The placeholder is the release of a lease that
+ * does not exist: it adds the row if that is missing, and never changes it. The grant is
+ * then a change. Each request has its highest possible count only if it has taken effect,
+ * and any lower sum makes the store read the rows.
  */
 final class MySqlMergedStatement {
 
@@ -49,19 +60,44 @@ final class MySqlMergedStatement {
 			"session_id=values(session_id)");
 
 	/**
-	 * The most names for which a statement is prepared on the server. Two cover a single
-	 * caller, and a server limits the prepared statements of all its clients together.
+	 * The statement for a single release. It grants nothing, so it skips the markers,
+	 * whose check is the most expensive part of the merged statement.
 	 */
-	private static final int MAX_NAMED = 2;
+	private static final String RELEASE = """
+			update lock_name set version = version + 1, holder = null, since = current_timestamp, successor = null,
+				fence_kept_until = %1$s, kept_until = greatest(if(texts is null, 0, kept_until), %1$s),
+				token = null, session_id = null
+			where name = ? and session_id = ? and lease = ? and queue is null
+				and exists (select 1 from lock_session s where s.id = ? and s.connection_number = ?)
+			""";
 
 	/**
-	 * The most names for which a statement is cached. Larger ones are prepared each time.
+	 * The most rows for which a statement is prepared on the server. Three cover a single
+	 * caller, and a server limits the prepared statements of all its clients together.
+	 */
+	private static final int MAX_NAMED = 3;
+
+	/**
+	 * The most rows for which a statement is cached. Larger ones are prepared each time.
 	 */
 	private static final int MAX_KEPT = 100;
+
+	/** More placeholders in a statement would cost more than the read that they save. */
+	private static final int MAX_PLACEHOLDERS = 16;
+
+	/** The lease of a placeholder, which no grant has. */
+	private static final long NO_LEASE = -1;
+
+	private static final int MAX_KNOWN = 1000;
 
 	private final SqlRunner runner;
 
 	private final String acquireOrRelease;
+
+	private final String release;
+
+	/** The names that were asked for lately, which probably have a row. */
+	private final Set<String> known = new HashSet<>();
 
 	private final Map<Integer, String> bySize = new HashMap<>();
 
@@ -74,6 +110,7 @@ final class MySqlMergedStatement {
 		// trip
 		this.named = new MariaDbPreparedStatements(this.runner, dialect == Dialect.MARIADB);
 		String now = dialect.clockMicros();
+		this.release = RELEASE.formatted(now + " div 1000 + " + rules.fenceRetentionMillis());
 		this.acquireOrRelease = ACQUIRE_OR_RELEASE.formatted(now,
 				now + " div 1000 + " + MergedStatementParameters.retention(rules),
 				dialect.origin("m", "name", runner.prefix), rules.maxSkewMicros(), dialect.shared(),
@@ -87,8 +124,13 @@ final class MySqlMergedStatement {
 	List<Operation> acquireOrRelease(List<Operation> requests, long connection) throws SQLException {
 		MergedStatementParameters rows = new MergedStatementParameters(requests, this.runner);
 		int size = requests.size();
-		int count = merge(rows, connection);
-		if (count == 2 * size) {
+		if (size == 1 && requests.get(0) instanceof Operation.Release) {
+			Object[] values = { rows.names[0], rows.session, rows.leases[0], rows.session, connection };
+			return (this.named.update(this.release, values) > 0) ? List.of() : requests;
+		}
+		BitSet placeholders = choosePlaceholders(rows);
+		int count = merge(rows, placeholders, connection);
+		if (count == 2 * size + placeholders.cardinality()) {
 			return List.of();
 		}
 		return (count > 0) ? rows
@@ -100,18 +142,31 @@ final class MySqlMergedStatement {
 	 * Grants the names that are free, and returns whether all are known to be granted.
 	 */
 	boolean grantsAll(List<Operation> acquires, long connection) throws SQLException {
-		return merge(new MergedStatementParameters(acquires, this.runner), connection) == 2 * acquires.size();
+		MergedStatementParameters rows = new MergedStatementParameters(acquires, this.runner);
+		return merge(rows, new BitSet(), connection) == 2 * acquires.size();
 	}
 
-	/**
-	 * Runs the merged statement, and returns its count. A row that was changed counts
-	 * twice, and a row that was added or refused counts once at most.
-	 */
-	private int merge(MergedStatementParameters rows, long connection) throws SQLException {
-		int size = rows.names.length;
+	/** Returns the positions of the requests that get a placeholder. */
+	private BitSet choosePlaceholders(MergedStatementParameters rows) {
+		if (this.known.size() >= MAX_KNOWN) {
+			this.known.clear();
+		}
+		BitSet chosen = new BitSet();
+		for (int i = 0; i < rows.names.length; i++) {
+			chosen.set(i, rows.tokens[i] != 0 && this.known.add(rows.names[i]));
+		}
+		return (chosen.cardinality() <= MAX_PLACEHOLDERS) ? chosen : new BitSet();
+	}
+
+	/** Runs the merged statement, and returns its count. */
+	private int merge(MergedStatementParameters rows, BitSet placeholders, long connection) throws SQLException {
 		List<Object> values = new ArrayList<>();
-		for (int i = 0; i < size; i++) {
-			Collections.addAll(values, i, rows.names[i], rows.leases[i], rows.tokens[i], rows.highestTokens[i]);
+		int size = 0;
+		for (int i = 0; i < rows.names.length; i++) {
+			if (placeholders.get(i)) {
+				Collections.addAll(values, size++, rows.names[i], NO_LEASE, 0L, 0L);
+			}
+			Collections.addAll(values, size++, rows.names[i], rows.leases[i], rows.tokens[i], rows.highestTokens[i]);
 		}
 		Collections.addAll(values, rows.session, connection);
 		values.addAll(Collections.nCopies(CHANGES.size(), rows.session));

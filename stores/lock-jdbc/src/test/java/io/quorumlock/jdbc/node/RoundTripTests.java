@@ -122,6 +122,7 @@ class RoundTripTests {
 			}
 			this.token = Tokens.now();
 			freeNames();
+			fewNewNames();
 			takenNames();
 			mixedLoad();
 			jobRun();
@@ -154,6 +155,15 @@ class RoundTripTests {
 		long held = ++this.token;
 		expect("regrants", each("f", (name) -> new Operation.Regrant(ANN, 1, name, held, held)), Answer.Granted.class,
 				4, 4, 4);
+	}
+
+	private void fewNewNames() throws SQLException {
+		List<Operation> acquires = acquire(ANN, "order", false);
+		List<Operation> releases = release(ANN, "order");
+		expect("a new name", acquires.subList(0, 1), Answer.Granted.class, 1, 1, 4);
+		expect("its release and the next new name", List.of(releases.get(0), acquires.get(1)), null, 1, 1, 5);
+		expect("a single release", releases.subList(1, 2), Answer.Ok.class, 1, 1, 2);
+		expect("sixteen new names", acquires.subList(2, 18), Answer.Granted.class, 1, 1, 4);
 	}
 
 	private void takenNames() throws SQLException {

@@ -98,7 +98,8 @@ class MergedStatementTests {
 	@ParameterizedTest
 	@MethodSource("urls")
 	void randomBatchesAreAnsweredAsTheRulesDo(String url) throws SQLException {
-		LeaseStore merged = new LeaseStore(tables(url, create(url)), RULES);
+		SqlRunner runner = tables(url, create(url)).runner;
+		LeaseStore merged = storeOn(runner);
 		String h2 = "jdbc:h2:mem:rules";
 		LeaseStore ruled = new LeaseStore(tables(h2, create(h2)), RULES);
 		List<SessionId> sessions = List.of(new SessionId("ann"), new SessionId("bob"), new SessionId("never"));
@@ -110,6 +111,8 @@ class MergedStatementTests {
 		long first = Tokens.now();
 		Set<String> kinds = new HashSet<>();
 		for (int i = 0; i < 150; i++) {
+			// A new store takes all names for new ones, although they may have rows
+			merged = (i % 3 == 0) ? storeOn(runner) : merged;
 			long token = first + 2L * i;
 			List<Operation> batch = Stream.generate(() -> any(random, sessions.get(random.nextInt(9) / 4), token))
 				.limit(1 + random.nextInt(8))
@@ -124,6 +127,10 @@ class MergedStatementTests {
 			expected.forEach((answer) -> kinds.add(answer.getClass().getSimpleName()));
 		}
 		assertThat(kinds).contains("Granted", "Taken", "Stale", "Ahead", "NoSession", "Free");
+	}
+
+	private static LeaseStore storeOn(SqlRunner runner) throws SQLException {
+		return new LeaseStore(SqlLeaseTables.on(runner.connection, runner.dialect, runner.prefix, RULES), RULES);
 	}
 
 	private static Operation any(SplittableRandom random, SessionId session, long token) {
@@ -159,6 +166,29 @@ class MergedStatementTests {
 
 	@ParameterizedTest
 	@MethodSource("urls")
+	void newNamesDoNotHideOneThatIsRefused(String url) throws SQLException {
+		String prefix = create(url);
+		LeaseStore others = new LeaseStore(tables(url, prefix), RULES);
+		SessionId ann = new SessionId("ann");
+		SessionId bob = new SessionId("bob");
+		begin(others, ann);
+		begin(others, bob);
+		long token = Tokens.now();
+		others.run(List.of(new Operation.Acquire(bob, 1, "taken", token, 1, false),
+				new Operation.Acquire(bob, 1, "stale", token + 5, 1, false), new Operation.Release(bob, 1, "stale")),
+				1);
+		SqlLeaseTables tables = tables(url, prefix);
+
+		for (Operation refused : List.of(new Operation.Acquire(ann, 1, "taken", token + 1, 1, false),
+				new Operation.Acquire(ann, 1, "stale", token + 1, 1, false),
+				new Operation.Acquire(ann, 1, "too far ahead", token + (1L << 40), 1, false))) {
+			Operation fresh = new Operation.Acquire(ann, 1, "new beside " + refused.name(), token, 1, false);
+			assertThat(tables.acquireOrRelease(List.of(fresh, refused), 1)).containsExactly(refused);
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("urls")
 	void waiterThatAsksAgainDoesNotDisturbTheRelease(String url) throws SQLException {
 		SqlLeaseTables tables = tables(url, create(url));
 		LeaseStore store = new LeaseStore(tables, RULES);
@@ -174,7 +204,7 @@ class MergedStatementTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "nothing happens, 4", "it keeps no more, 1", "it loses them, 2" })
+	@CsvSource({ "nothing happens, 4", "it keeps no more, 2", "it loses them, 2" })
 	@Installed("mariadbd")
 	void mariaDbKeepsTheStatementsOfALoneCallerIfItCan(String event, int callsByName) throws SQLException {
 		String url = SharedDatabases.mariaDb() + "&useResetConnection=true";
@@ -191,9 +221,9 @@ class MergedStatementTests {
 				case "it loses them" -> tables.runner.connection.unwrap(org.mariadb.jdbc.Connection.class).reset();
 				default -> statement.execute("do 0");
 			}
-			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "a"), b), 1)).isEmpty();
+			assertThat(tables.acquireOrRelease(List.of(b), 1)).isEmpty();
+			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "a"), c), 1)).isEmpty();
 			assertThat(tables.acquireOrRelease(List.of(new Operation.Release(ann, 1, "b")), 1)).isEmpty();
-			assertThat(tables.acquireOrRelease(List.of(c), 1)).isEmpty();
 			ResultSet status = statement.executeQuery("show session status like 'Com_execute_sql'");
 			assertThat(status.next()).isTrue();
 			assertThat(status.getInt("Value")).isEqualTo(callsByName);
