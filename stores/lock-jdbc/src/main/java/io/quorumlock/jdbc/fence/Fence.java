@@ -347,8 +347,12 @@ public final class Fence {
 	}
 
 	boolean isRaised(String table, String key, long token) {
+		return Long.valueOf(token).equals(lastRaised(table, key));
+	}
+
+	private @Nullable Long lastRaised(String table, String key) {
 		synchronized (this.raised) {
-			return Long.valueOf(token).equals(this.raised.get(table + " " + key));
+			return this.raised.get(table + " " + key);
 		}
 	}
 
@@ -363,8 +367,7 @@ public final class Fence {
 	 * or if the update count does not prove that it was.
 	 */
 	static boolean raise(FenceTableCheck entry, FenceGuard guard, String key, long token) throws SQLException {
-		String row = guard.condition().isEmpty() ? "values (?, ?)" : "select ?, ?"
-				+ ((entry.dialect() == Dialect.POSTGRESQL) ? "" : " from dual") + " where " + guard.condition();
+		String row = guard.condition().isEmpty() ? "values (?, ?)" : "select ?, ? where " + guard.condition();
 		return switch (entry.dialect()) {
 			case POSTGRESQL -> entry.change(
 					guard.before() + "insert into lock_fence as f (token, name) " + row + " on conflict (name) "
@@ -372,19 +375,34 @@ public final class Fence {
 							+ "where f.token < excluded.token"
 							+ ((entry.state() == State.NEW) ? "; " + FenceTableCheck.SET_SAVEPOINT : ""),
 					guard.after(token, key)) > 0;
-			// One statement: with two, transactions would lock the gap for a new name and
-			// block each other there
-			case MYSQL,
-					MARIADB ->
-				entry
-					.change("insert into lock_fence (token, name) " + row + " on duplicate key update "
-							+ "raised_at = if(token < values(token), current_timestamp, raised_at), "
-							+ "token = greatest(token, values(token))", guard.after(token, key)) > 1
-						&& entry.setSavepoint();
+			case MYSQL, MARIADB -> raiseOnInnoDb(entry, guard, key, token) && entry.setSavepoint();
 			case H2 -> (entry.change("update lock_fence set raised_at = current_timestamp, token = ? where name = ? "
 					+ "and token < " + token, List.of(token, key)) > 0 || insert(entry, key, token))
 					&& entry.setSavepoint();
 		};
+	}
+
+	/**
+	 * Uses one statement: with two, transactions would lock the gap for a new name and
+	 * block each other there.
+	 * <p>
+	 * A changed row counts twice, but an inserted row counts once, as does a row with a
+	 * higher token. A row that may be new is therefore offered twice, with different
+	 * times. The second offer changes the row, unless the row has a higher token, the
+	 * guard fails, or the table lacks its key. In these cases, no offer counts more than
+	 * once.
+	 */
+	private static boolean raiseOnInnoDb(FenceTableCheck entry, FenceGuard guard, String key, long token)
+			throws SQLException {
+		boolean mayBeNew = entry.fence().lastRaised(entry.table(), key) == null;
+		List<Object> values = mayBeNew ? guard.after(token, key, token, key) : guard.after(token, key);
+		values.addAll(guard.values());
+		String applies = "token <= values(token)" + (guard.condition().isEmpty() ? "" : " and " + guard.condition());
+		String sql = "insert into lock_fence (token, name, raised_at) values "
+				+ (mayBeNew ? "(?, ?, from_unixtime(unix_timestamp() - 1)), " : "") + "(?, ?, current_timestamp) "
+				+ "on duplicate key update raised_at = if(" + applies + ", values(raised_at), raised_at), "
+				+ "token = if(" + applies + ", values(token), token)";
+		return entry.change(sql, values) > (mayBeNew ? 2 : 1);
 	}
 
 	private static boolean insert(FenceTableCheck entry, String key, long token) throws SQLException {

@@ -7,7 +7,7 @@ import java.util.List;
  * What a statement of the {@link Fence} needs if its table has not been looked up.
  *
  * @param before the SQL to send ahead of the statement
- * @param condition a further condition, without which the statement has no effect
+ * @param condition a further condition, without which the statement lets nobody enter
  * @param values the parameters of the condition
  */
 record FenceGuard(String before, String condition, List<Object> values) {

@@ -16,8 +16,8 @@ interface FenceRows {
 	boolean canTry(FenceTable table, Connection connection) throws SQLException;
 
 	/**
-	 * Enters the shared table without looking the tables up first. The statements have no
-	 * effect if the connection may also have a fence table of its own.
+	 * Enters the shared table without looking the tables up first. The statements decide
+	 * nothing if the connection may also have a fence table of its own.
 	 * @param before statements to send first in the same round trip, on PostgreSQL
 	 * @return the outcome, or empty if the tables have to be looked up
 	 */

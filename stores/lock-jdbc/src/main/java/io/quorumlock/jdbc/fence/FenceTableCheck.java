@@ -55,16 +55,17 @@ record FenceTableCheck(Fence fence, String table, Connection connection, Dialect
 
 	/** Returns the first column of each row that a query finds. */
 	List<Long> query(String sql, List<Object> values) throws SQLException {
-		return run(sql, values, (statement) -> PlainSql.readAll(statement.getResultSet(), (row) -> row.getLong(1)));
+		return run(sql, values, false,
+				(statement) -> PlainSql.readAll(statement.getResultSet(), (row) -> row.getLong(1)));
 	}
 
 	/** Returns the update count of a statement. */
 	int change(String sql, List<Object> values) throws SQLException {
-		return run(sql, values, Statement::getUpdateCount);
+		return run(sql, values, true, Statement::getUpdateCount);
 	}
 
 	/** Runs a statement, which may have a savepoint ahead of it, and reads its result. */
-	private <T> T run(String sql, List<Object> values, Result<T> result) throws SQLException {
+	private <T> T run(String sql, List<Object> values, boolean isChange, Result<T> result) throws SQLException {
 		String savepoint = sql.startsWith("savepoint") ? sql.substring(0, sql.indexOf(';') + 1) : "";
 		String own = sql.substring(savepoint.length()).replace("lock_fence", this.table);
 		boolean isLimitedOnPostgres = this.dialect == Dialect.POSTGRESQL && this.seconds > 0;
@@ -82,7 +83,7 @@ record FenceTableCheck(Fence fence, String table, Connection connection, Dialect
 			}
 			else {
 				// With auto-commit, the driver may send each part as a transaction
-				execute(statement, (serverLimits && !autoCommit) ? 0 : this.seconds);
+				execute(statement, (serverLimits && !autoCommit) ? 0 : this.seconds, isChange);
 			}
 			if (!savepoint.isEmpty()) {
 				statement.getMoreResults();
@@ -117,7 +118,7 @@ record FenceTableCheck(Fence fence, String table, Connection connection, Dialect
 		}
 	}
 
-	private void execute(PreparedStatement statement, int limit) throws SQLException {
+	private void execute(PreparedStatement statement, int limit, boolean isChange) throws SQLException {
 		if (this.dialect == Dialect.MARIADB) {
 			ClientTimeout.execute(statement, limit);
 			return;
@@ -126,7 +127,13 @@ record FenceTableCheck(Fence fence, String table, Connection connection, Dialect
 		if (this.dialect != Dialect.H2) {
 			statement.setQueryTimeout(limit);
 		}
-		statement.execute();
+		if (isChange && this.dialect == Dialect.MYSQL) {
+			// With execute(), the driver first asks the server whether it may write
+			statement.executeUpdate();
+		}
+		else {
+			statement.execute();
+		}
 	}
 
 	@FunctionalInterface
