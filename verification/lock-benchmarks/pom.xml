@@ -89,6 +89,11 @@
 			<scope>runtime</scope>
 		</dependency>
 		<dependency>
+			<groupId>com.mysql</groupId>
+			<artifactId>mysql-connector-j</artifactId>
+			<scope>runtime</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.apache.derby</groupId>
 			<artifactId>derbyclient</artifactId>
 			<scope>runtime</scope>
@@ -227,6 +232,8 @@
 				<contestant />
 				<stores />
 				<fault />
+				<keys />
+				<situations />
 				<baseline />
 				<rounds />
 				<seconds />
@@ -253,6 +260,8 @@
 										<argument>-Dcontestant=${contestant}</argument>
 										<argument>-Dstores=${stores}</argument>
 										<argument>-Dfault=${fault}</argument>
+										<argument>-Dkeys=${keys}</argument>
+										<argument>-Dsituations=${situations}</argument>
 										<argument>-Dbaseline=${baseline}</argument>
 										<argument>-Drounds=${rounds}</argument>
 										<argument>-Dseconds=${seconds}</argument>

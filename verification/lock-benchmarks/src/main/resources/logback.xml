@@ -12,6 +12,8 @@
 	<logger name="org.springframework.integration" level="OFF" />
 	<!-- Warns of the clients that are left open until the JVM ends -->
 	<logger name="io.lettuce.core.resource" level="OFF" />
+	<!-- Warns at each attempt to reach a node that the benchmark has killed -->
+	<logger name="io.lettuce.core.protocol.ConnectionWatchdog" level="OFF" />
 	<!-- Warns that the applications with other kinds of locks have switched this library off -->
 	<logger name="io.quorumlock.spring.autoconfigure.LocksDisabledAutoConfiguration" level="OFF" />
 	<root level="WARN">

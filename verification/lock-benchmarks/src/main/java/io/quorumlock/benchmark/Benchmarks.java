@@ -7,11 +7,13 @@ import java.util.List;
 import io.quorumlock.benchmark.contestant.Field;
 import io.quorumlock.benchmark.faults.Faults;
 import io.quorumlock.benchmark.footprint.Footprint;
+import io.quorumlock.benchmark.load.Keys;
 import io.quorumlock.benchmark.load.Turns;
 import io.quorumlock.benchmark.operation.OperatingCost;
 import io.quorumlock.benchmark.operation.Scale;
 import io.quorumlock.benchmark.overload.Overloads;
 import io.quorumlock.benchmark.portable.PortableComparison;
+import io.quorumlock.benchmark.quorum.QuorumComparison;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
 import io.quorumlock.benchmark.transaction.Transactions;
 import io.quorumlock.benchmark.versions.LibraryVersion;
@@ -27,6 +29,8 @@ final class Benchmarks {
 
 	/** Measures only the sections of the page "faults" that are about overload. */
 	private static final String OVERLOAD = "overload";
+
+	private static final String QUORUM = "quorum";
 
 	private static final String TRANSACTIONS = "transactions";
 
@@ -60,7 +64,10 @@ final class Benchmarks {
 		if (everything || !benchmark.isEmpty()) {
 			SingleCalls.run(benchmark, report);
 		}
-		if (workloads.equals(TRANSACTIONS)) {
+		if (workloads.equals(QUORUM)) {
+			QuorumComparison.run(property("situations", ""), turns(), report);
+		}
+		else if (workloads.equals(TRANSACTIONS)) {
 			Transactions.run(property("stores", ""), turns(), report);
 		}
 		else if (workloads.equals(PORTABLE)) {
@@ -96,6 +103,7 @@ final class Benchmarks {
 	private static Report report(String workloads) {
 		ResultPage page = switch (workloads) {
 			case "faults", OVERLOAD -> ResultPage.FAULTS;
+			case QUORUM -> ResultPage.QUORUM;
 			case TRANSACTIONS -> ResultPage.TRANSACTIONS;
 			case PORTABLE -> ResultPage.PORTABLE;
 			case "sizes" -> ResultPage.SIZES;
@@ -107,7 +115,9 @@ final class Benchmarks {
 		boolean publish = List.of("", "true").contains(System.getProperty("publish", "false"));
 		Assert.isTrue(!publish || LibraryVersion.baseline().isEmpty(), "Leave out either -Dpublish or -Dbaseline");
 		Assert.isTrue(!publish || Scale.isFull(), "Leave out either -Dpublish or -Dscale");
+		Assert.isTrue(!publish || Keys.selected() == Keys.NEW, "Leave out either -Dpublish or -Dkeys");
 		boolean isPartial = workloads.equals(OVERLOAD)
+				|| (page == ResultPage.QUORUM && !property("situations", "").isEmpty())
 				|| (page == ResultPage.OPERATION && !workloads.equals("operation"))
 				|| ((page == ResultPage.TRANSACTIONS || page == ResultPage.PORTABLE)
 						&& !property("stores", "").isEmpty())

@@ -4,11 +4,14 @@ import io.quorumlock.benchmark.faults.Faults;
 import io.quorumlock.benchmark.footprint.Footprint;
 import io.quorumlock.benchmark.operation.OperatingCost;
 import io.quorumlock.benchmark.portable.PortableComparison;
+import io.quorumlock.benchmark.quorum.QuorumComparison;
 import io.quorumlock.benchmark.sidebyside.SideBySide;
 import io.quorumlock.benchmark.transaction.Transactions;
 
 /** The pages in the folder {@code results}. */
 enum ResultPage {
+
+	QUORUM("quorum.md", "A lock on a quorum of Redis nodes", " -Dworkloads=quorum", QuorumComparison.METHOD),
 
 	TRANSACTIONS("transactions.md", "A transaction under each kind of lock", " -Dworkloads=transactions",
 			Transactions.METHOD),

@@ -19,10 +19,16 @@ public enum Library {
 	QUORUM_LOCK("Quorum Lock", false, QuorumLockClient::new),
 
 	/** The commands that a lock needs at least. */
-	RAW("Raw commands", false, RawClient::new),
+	RAW("Raw commands", false, (uris) -> new RawClient(uris, true)),
+
+	/** The same commands, without waiting for the release. */
+	BARE_REDLOCK("The limit", false, (uris) -> new RawClient(uris, false)),
 
 	/** Redisson; on several nodes its deprecated {@code RedissonRedLock}. */
-	REDISSON("Redisson", false, RedissonLockClient::new),
+	REDISSON("Redisson", false, RedissonLockClient::withDefaults),
+
+	/** Redisson with the settings that let it go on quickest without one of its nodes. */
+	IMPATIENT_REDISSON("Redisson, tuned", false, RedissonLockClient::impatient),
 
 	/** ShedLock. */
 	SHED_LOCK("ShedLock", false, ShedLockClient::onRedis),

@@ -8,17 +8,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.ClientOptions.DisconnectedBehavior;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.SetArgs;
+import io.lettuce.core.TimeoutOptions;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.api.async.RedisAsyncCommands;
 
+import org.springframework.util.function.ThrowingSupplier;
+
 /**
- * The floor: {@code SET NX PX} to all nodes at once and a compare-and-delete to all
- * nodes, each complete with the reply of a majority. No fencing token, no renewal, no
- * deadline, no waiting.
+ * The least that a lock on Redis needs. It sends {@code SET NX PX} to all nodes at once,
+ * and waits for a majority. A script compares and deletes the key. There is no fencing
+ * token, no renewal, no deadline and no waiting for a taken lock.
  */
 final class RawClient implements LockClient {
 
@@ -35,7 +40,15 @@ final class RawClient implements LockClient {
 
 	private final AtomicLong owners = new AtomicLong();
 
-	RawClient(List<String> uris) {
+	private final boolean awaitsRelease;
+
+	RawClient(List<String> uris, boolean awaitsRelease) {
+		this.awaitsRelease = awaitsRelease;
+		// The commands for a dead node would otherwise pile up
+		this.client.setOptions(ClientOptions.builder()
+			.disconnectedBehavior(DisconnectedBehavior.REJECT_COMMANDS)
+			.timeoutOptions(TimeoutOptions.builder().timeoutCommands(false).build())
+			.build());
 		this.nodes = uris.stream()
 			.map((uri) -> this.client.connect(RedisURI.create(uri)))
 			.map(StatefulRedisConnection::async)
@@ -48,20 +61,23 @@ final class RawClient implements LockClient {
 	public Runnable acquire(String name) {
 		String owner = Long.toString(this.owners.incrementAndGet());
 		awaitMajority((node) -> node.set(name, owner, IF_FREE).thenApply("OK"::equals));
-		return () -> awaitMajority(
-				(node) -> node.<Long>evalsha(this.script, ScriptOutputType.INTEGER, new String[] { name }, owner)
-					.thenApply((deleted) -> deleted == 1));
+		Function<RedisAsyncCommands<String, String>, CompletionStage<Long>> delete = (node) -> node.evalsha(this.script,
+				ScriptOutputType.INTEGER, new String[] { name }, owner);
+		return this.awaitsRelease
+				? () -> awaitMajority((node) -> delete.apply(node).thenApply((deleted) -> deleted == 1))
+				: () -> this.nodes.forEach(delete::apply);
 	}
 
+	/** Sets no timer, whose thread would have to be woken for each lock. */
 	private void awaitMajority(Function<RedisAsyncCommands<String, String>, CompletionStage<Boolean>> command) {
-		CompletableFuture<Void> majority = new CompletableFuture<>();
+		CompletableFuture<Boolean> majority = new CompletableFuture<>();
 		AtomicInteger missing = new AtomicInteger(this.nodes.size() / 2 + 1);
 		this.nodes.forEach((node) -> command.apply(node).thenAccept((agrees) -> {
 			if (agrees && missing.decrementAndGet() == 0) {
-				majority.complete(null);
+				majority.complete(true);
 			}
 		}));
-		majority.orTimeout(10, TimeUnit.SECONDS).join();
+		ThrowingSupplier.of(() -> majority.get(10, TimeUnit.SECONDS)).get();
 	}
 
 	@Override

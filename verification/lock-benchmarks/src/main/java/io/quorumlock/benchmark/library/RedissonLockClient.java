@@ -1,8 +1,10 @@
 package io.quorumlock.benchmark.library;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 import org.redisson.Redisson;
 import org.redisson.RedissonRedLock;
@@ -10,31 +12,62 @@ import org.redisson.api.RLock;
 import org.redisson.api.RSemaphore;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
+import org.redisson.config.ConstantDelay;
+import org.redisson.config.SingleServerConfig;
 
 /**
- * Redisson with its defaults, renewed by its watchdog.
+ * The locks of Redisson, renewed by its watchdog.
  */
 final class RedissonLockClient implements LockClient {
+
+	/** Redisson checks its timeouts at this interval, so shorter ones gain little. */
+	private static final int IMPATIENT_MILLIS = 50;
 
 	private final List<RedissonClient> clients;
 
 	private final Map<String, RSemaphore> semaphores = new ConcurrentHashMap<>();
 
-	RedissonLockClient(List<String> uris) {
-		this.clients = uris.stream().map(RedissonLockClient::connect).toList();
+	private final boolean ignoresFailedRelease;
+
+	private RedissonLockClient(List<String> uris, Consumer<SingleServerConfig> settings, boolean ignoresFailedRelease) {
+		this.clients = uris.stream().map((uri) -> {
+			Config config = new Config();
+			settings.accept(config.useSingleServer().setAddress(uri));
+			return Redisson.create(config);
+		}).toList();
+		this.ignoresFailedRelease = ignoresFailedRelease;
 	}
 
-	private static RedissonClient connect(String uri) {
-		Config config = new Config();
-		config.useSingleServer().setAddress(uri);
-		return Redisson.create(config);
+	static RedissonLockClient withDefaults(List<String> uris) {
+		return new RedissonLockClient(uris, (server) -> {
+		}, false);
+	}
+
+	/** Gives up on a node quickly, and accepts a release that fails on some nodes. */
+	static RedissonLockClient impatient(List<String> uris) {
+		return new RedissonLockClient(uris,
+				(server) -> server.setTimeout(IMPATIENT_MILLIS)
+					.setRetryAttempts(0)
+					.setRetryDelay(new ConstantDelay(Duration.ofMillis(IMPATIENT_MILLIS))),
+				true);
 	}
 
 	@Override
 	@SuppressWarnings("deprecation")
 	public Runnable acquire(String name) throws InterruptedException {
 		RLock[] locks = this.clients.stream().map((client) -> client.getLock(name)).toArray(RLock[]::new);
-		return acquire((locks.length == 1) ? locks[0] : new RedissonRedLock(locks));
+		Runnable release = acquire((locks.length == 1) ? locks[0] : new RedissonRedLock(locks));
+		return this.ignoresFailedRelease ? () -> tryToRun(release) : release;
+	}
+
+	private static void tryToRun(Runnable release) {
+		try {
+			release.run();
+		}
+		catch (RuntimeException ex) {
+			// Redisson has sent the release to all nodes, and reports the one that has
+			// failed
+		}
 	}
 
 	@Override

@@ -12,19 +12,16 @@ import java.util.List;
  */
 public record Load(List<Caller> callers, Duration pause, Runnable connections) {
 
-	/** How many keys a thread takes in turn, unless all threads use the same key. */
-	public static final int KEYS = 16;
-
 	/** The calls of one thread. */
 	public interface Caller {
 
 		/**
 		 * Makes a call.
-		 * @param key a number below {@link #KEYS}
+		 * @param number how many calls this caller has made before, in all rounds
 		 * @return whether its duration counts for the percentiles
 		 * @throws FailedCallException if the call has failed, and the round is to go on
 		 */
-		boolean call(int key) throws InterruptedException;
+		boolean call(long number) throws InterruptedException;
 
 	}
 

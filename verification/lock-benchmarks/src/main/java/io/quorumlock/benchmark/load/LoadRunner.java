@@ -1,13 +1,13 @@
 package io.quorumlock.benchmark.load;
 
 import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Scanner;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
+import com.sun.management.ThreadMXBean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,9 +35,13 @@ public final class LoadRunner {
 
 	private static final Logger logger = LoggerFactory.getLogger(LoadRunner.class);
 
+	private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
 	private final Map<String, Load> loads = new HashMap<>();
+
+	private final Map<Load.Caller, Long> callsMade = new ConcurrentHashMap<>();
 
 	private final Function<List<String>, Load> connector;
 
@@ -69,55 +74,56 @@ public final class LoadRunner {
 		if (line.equals(CLOSE)) {
 			this.loads.values().forEach((load) -> load.connections().run());
 			this.loads.clear();
+			this.callsMade.clear();
 			return CLOSE;
 		}
 		String[] parts = line.split(" ", 2);
 		return run(this.loads.computeIfAbsent(parts[1], this::connect), Long.parseLong(parts[0])).text();
 	}
 
-	/** Uses each key once, because many libraries have to insert a row for a new key. */
+	/** Uses each reused key once, because many libraries insert a row for a new key. */
 	private Load connect(String task) {
 		Load load = this.connector.apply(List.of(task.split(" ", -1)));
 		onAllThreads(load, (caller) -> {
-			for (int key = 0; key < Load.KEYS; key++) {
+			for (int call = 0; call < Keys.PER_THREAD; call++) {
 				try {
-					caller.call(key);
+					caller.call(call);
 				}
 				catch (Load.FailedCallException ex) {
 					logger.warn("A call has failed before the first round: {}", ex.getMessage());
 				}
 			}
+			this.callsMade.put(caller, (long) Keys.PER_THREAD);
 			return caller;
 		});
 		return load;
 	}
 
 	private Round run(Load load, long millis) {
-		Map<Long, Long> before = processorNanos();
+		Map<Long, Long> processorBefore = ofEachThread(THREADS::getThreadCpuTime);
+		Map<Long, Long> bytesBefore = ofEachThread(THREADS::getThreadAllocatedBytes);
 		long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
 		List<Calls> calls = onAllThreads(load, (caller) -> callUntil(end, caller, load.pause().toNanos()));
-		long processor = processorNanos().entrySet()
-			.stream()
-			.mapToLong((thread) -> Math.max(0, thread.getValue() - before.getOrDefault(thread.getKey(), 0L)))
-			.sum();
+		long processor = growth(processorBefore, THREADS::getThreadCpuTime);
+		long bytes = growth(bytesBefore, THREADS::getThreadAllocatedBytes);
 		double count = calls.stream().mapToDouble(Calls::count).sum();
 		long[] nanos = calls.stream().flatMapToLong(Calls::nanos).sorted().toArray();
 		long compiledBefore = this.compilerMillis;
 		this.compilerMillis = ManagementFactory.getCompilationMXBean().getTotalCompilationTime();
 		return new Round(1000 * count / millis, percentile(nanos, 50) / 1e6, percentile(nanos, 99) / 1e6,
-				processor / 1e3 / count, (double) (this.compilerMillis - compiledBefore) / millis,
+				processor / 1e3 / count, bytes / 1e3 / count, (double) (this.compilerMillis - compiledBefore) / millis,
 				calls.stream().mapToLong(Calls::failed).sum());
 	}
 
 	/** The call that outlasts the round counts with the part that lies within it. */
-	private static Calls callUntil(long end, Load.Caller caller, long pauseNanos) throws InterruptedException {
+	private Calls callUntil(long end, Load.Caller caller, long pauseNanos) throws InterruptedException {
 		LongStream.Builder nanos = LongStream.builder();
 		double count = 0;
 		long failed = 0;
-		int key = 0;
+		long made = this.callsMade.getOrDefault(caller, 0L);
 		for (long start = System.nanoTime(); start - end < 0; start = System.nanoTime()) {
 			try {
-				boolean isTimed = caller.call(key++ % Load.KEYS);
+				boolean isTimed = caller.call(made++);
 				long duration = System.nanoTime() - start;
 				count += Math.min(1, (double) (end - start) / duration);
 				if (isTimed) {
@@ -129,6 +135,7 @@ public final class LoadRunner {
 			}
 			LockSupport.parkNanos(pauseNanos);
 		}
+		this.callsMade.put(caller, made);
 		return new Calls(count, failed, nanos.build());
 	}
 
@@ -141,11 +148,15 @@ public final class LoadRunner {
 	}
 
 	/** Asks each thread, because the time of the process advances in steps of 10 ms. */
-	private static Map<Long, Long> processorNanos() {
-		ThreadMXBean threads = ManagementFactory.getThreadMXBean();
-		return LongStream.of(threads.getAllThreadIds())
-			.boxed()
-			.collect(Collectors.toMap(Function.identity(), threads::getThreadCpuTime));
+	private static Map<Long, Long> ofEachThread(Function<Long, Long> counter) {
+		return LongStream.of(THREADS.getAllThreadIds()).boxed().collect(Collectors.toMap(Function.identity(), counter));
+	}
+
+	private static long growth(Map<Long, Long> before, Function<Long, Long> counter) {
+		return ofEachThread(counter).entrySet()
+			.stream()
+			.mapToLong((thread) -> Math.max(0, thread.getValue() - before.getOrDefault(thread.getKey(), 0L)))
+			.sum();
 	}
 
 	private static double percentile(long[] sorted, int percent) {

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 import io.quorumlock.testkit.FaultProxy;
@@ -70,6 +71,16 @@ public final class Network implements AutoCloseable {
 		return !isDistant ? local : PORT.matcher(local)
 			.replaceFirst((port) -> Integer
 				.toString(this.proxies.computeIfAbsent(Integer.valueOf(port.group()), this::startProxy).port()));
+	}
+
+	/** Makes a distant server slow, by adding a delay to each of its round trips. */
+	public void slowDown(int port, Duration added) {
+		this.proxies.computeIfAbsent(port, this::startProxy).delay(this.delay.plus(added.dividedBy(2)));
+	}
+
+	/** Closes the proxy of a server, so that connections to its address are refused. */
+	public void remove(int port) {
+		Optional.ofNullable(this.proxies.remove(port)).ifPresent(FaultProxy::close);
 	}
 
 	private FaultProxy startProxy(int port) {

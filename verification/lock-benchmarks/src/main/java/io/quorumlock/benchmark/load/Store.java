@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** A kind of store on which contestants are measured. */
 public enum Store {
 
-	REDIS("Redis", null), POSTGRESQL("PostgreSQL", null), MARIADB("MariaDB", "mariadbd"),
+	REDIS("Redis", null), POSTGRESQL("PostgreSQL", null), MARIADB("MariaDB", "mariadbd"), MYSQL("MySQL", "mysqld"),
 	MONGODB("MongoDB, single server", "mongod"), REPLICA_SET("MongoDB, replica set of three", "mongod"),
 	ETCD("etcd, one member", "etcd");
 
@@ -60,8 +60,8 @@ public enum Store {
 				PostgresServer server = PostgresServer.start();
 				yield new Servers(server.url(), server::close);
 			}
-			case MARIADB -> {
-				InstalledServer server = InstalledServer.mariaDb();
+			case MARIADB, MYSQL -> {
+				InstalledServer server = (this == MYSQL) ? InstalledServer.mySql() : InstalledServer.mariaDb();
 				yield new Servers(server.url(), server::close);
 			}
 			case MONGODB -> {

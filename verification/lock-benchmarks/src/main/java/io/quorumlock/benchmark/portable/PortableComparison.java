@@ -16,6 +16,7 @@ import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.library.LockClient;
 import io.quorumlock.benchmark.library.QuorumLockClient;
 import io.quorumlock.benchmark.load.Entry;
+import io.quorumlock.benchmark.load.Keys;
 import io.quorumlock.benchmark.load.Network;
 import io.quorumlock.benchmark.load.RemoteRunner;
 import io.quorumlock.benchmark.load.Round;
@@ -115,8 +116,8 @@ public final class PortableComparison {
 				this.report.fact("Server for " + engine.title(), versions(engine));
 				// The compiler is done sooner if the busiest load comes first
 				for (int threads : List.of(16, 1)) {
-					measureRates(engine, threads, false);
-					measureRates(engine, threads, true);
+					measureRates(engine, threads, Keys.REUSED);
+					measureRates(engine, threads, Keys.NEW);
 				}
 				measureBursts(engine);
 			}
@@ -134,20 +135,19 @@ public final class PortableComparison {
 		}
 	}
 
-	private void measureRates(Engine engine, int threads, boolean hasNewKeys) {
+	private void measureRates(Engine engine, int threads, Keys keys) {
 		try (PortableDatabase database = engine.create()) {
 			Tables tables = distant(engine, database);
 			List<Entry> entries = new ArrayList<>();
 			this.jvms.forEach((library, jvm) -> entries.add(new Entry(library,
-					(length) -> jvm.run(PortableLocks.task(library, threads, hasNewKeys, tables), length))));
+					(length) -> jvm.run(PortableLocks.task(library, threads, keys, tables), length))));
 			Standings standings = this.turns.measure(entries)
 				.column("Locks per second", Round::rate)
 				.durations()
 				.ratio("Relative to ShedLock", PortableLocks.SHEDLOCK, Round::rate)
 				.total(FAILED, Round::failedCalls);
 			this.jvms.values().forEach(RemoteRunner::disconnect);
-			table(engine, ((threads == 1) ? "1 thread" : threads + " threads") + (hasNewKeys ? ", new" : ", reused")
-					+ " keys", standings.rows());
+			table(engine, ((threads == 1) ? "1 thread" : threads + " threads") + ", " + keys.title(), standings.rows());
 		}
 	}
 

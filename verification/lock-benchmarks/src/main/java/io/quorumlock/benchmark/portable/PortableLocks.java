@@ -2,12 +2,12 @@ package io.quorumlock.benchmark.portable;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.library.LockClient;
 import io.quorumlock.benchmark.library.QuorumLockClient;
+import io.quorumlock.benchmark.load.Keys;
 import io.quorumlock.benchmark.load.Load;
 import io.quorumlock.benchmark.load.LoadRunner;
 
@@ -32,23 +32,22 @@ final class PortableLocks {
 			// A library that cannot work at all ends the measurement
 			ThrowingSupplier.of(() -> client.acquire("first")).get().run();
 			List<Load.Caller> callers = IntStream.range(0, Integer.parseInt(task.get(1)))
-				.mapToObj((thread) -> caller(client, thread, Boolean.parseBoolean(task.get(2))))
+				.mapToObj((thread) -> caller(client, thread, Keys.valueOf(task.get(2))))
 				.toList();
 			return new Load(callers, Duration.ZERO, client::close);
 		});
 	}
 
-	static List<String> task(String library, int threads, boolean hasNewKeys, Tables tables) {
-		return Stream.concat(Stream.of(library.equals(SHEDLOCK), threads, hasNewKeys), tables.words().stream())
+	static List<String> task(String library, int threads, Keys keys, Tables tables) {
+		return Stream.concat(Stream.of(library.equals(SHEDLOCK), threads, keys), tables.words().stream())
 			.map(String::valueOf)
 			.toList();
 	}
 
-	private static Load.Caller caller(LockClient client, int thread, boolean hasNewKeys) {
-		AtomicLong calls = new AtomicLong();
-		return (key) -> {
+	private static Load.Caller caller(LockClient client, int thread, Keys keys) {
+		return (call) -> {
 			try {
-				client.acquire(thread + "-" + (hasNewKeys ? calls.incrementAndGet() : key)).run();
+				client.acquire(thread + "-" + keys.of(call)).run();
 				return true;
 			}
 			catch (RuntimeException ex) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.library.LockClient;
+import io.quorumlock.benchmark.load.Keys;
 import io.quorumlock.benchmark.load.Load;
 import io.quorumlock.benchmark.load.LoadRunner;
 import io.quorumlock.benchmark.sidebyside.Workload.Access;
@@ -64,17 +65,17 @@ final class BareLocks {
 	}
 
 	private Load.Caller caller(Access access, LockClient client, int thread) {
-		List<String> keys = IntStream.range(0, Load.KEYS).mapToObj((key) -> this.prefix + thread + "-" + key).toList();
+		String ownPrefix = this.prefix + thread + "-";
 		// A thread makes the same sequence of reads and writes with each library
 		SplittableRandom random = new SplittableRandom(thread);
 		return switch (access) {
-			case DISTINCT, PAUSED -> (key) -> {
-				client.acquire(keys.get(key)).run();
+			case DISTINCT, PAUSED -> (call) -> {
+				client.acquire(ownPrefix + Keys.REUSED.of(call)).run();
 				return true;
 			};
-			case ONE_KEY, INSTANCES -> (key) -> hold(client.acquire(this.sharedKey), 1);
-			case PERMITS -> (key) -> hold(client.acquire(this.sharedKey, PERMITS), PERMITS);
-			case READ_WRITE -> (key) -> readOrWrite(client, random.nextInt(CALLS_PER_WRITE) == 0);
+			case ONE_KEY, INSTANCES -> (call) -> hold(client.acquire(this.sharedKey), 1);
+			case PERMITS -> (call) -> hold(client.acquire(this.sharedKey, PERMITS), PERMITS);
+			case READ_WRITE -> (call) -> readOrWrite(client, random.nextInt(CALLS_PER_WRITE) == 0);
 			case HELD -> throw new IllegalArgumentException("HeldLocks measures the memory");
 		};
 	}

@@ -124,7 +124,7 @@ enum Workload {
 			case REDIS -> onRedis();
 			case POSTGRESQL -> onOneNode(Library.QUORUM_LOCK_JDBC, Library.ADVISORY_LOCK,
 					Library.SPRING_INTEGRATION_JDBC, Library.SHED_LOCK_JDBC);
-			case MARIADB -> onOneNode(Library.QUORUM_LOCK_JDBC, Library.SHED_LOCK_JDBC);
+			case MARIADB, MYSQL -> onOneNode(Library.QUORUM_LOCK_JDBC, Library.SHED_LOCK_JDBC);
 			case MONGODB, REPLICA_SET -> onOneNode(Library.QUORUM_LOCK_MONGODB, Library.SHED_LOCK_MONGODB);
 			case ETCD -> onOneNode(Library.QUORUM_LOCK_ETCD, Library.JETCD);
 		};

@@ -25,8 +25,8 @@ class Accounts {
 	}
 
 	@Transactional
-	@DistributedLock(name = "accounts", key = "#id")
-	public void depositUnderQuorumLock(long id) {
+	@DistributedLock(name = "accounts", key = "#key")
+	public void depositUnderQuorumLock(long id, long key) {
 		this.entities.find(Account.class, id).deposit();
 	}
 
@@ -36,9 +36,9 @@ class Accounts {
 	}
 
 	@Transactional
-	public void depositUnderAdvisoryLock(long id) {
+	public void depositUnderAdvisoryLock(long id, long key) {
 		this.jdbc.query("select pg_advisory_xact_lock(?)", (row) -> {
-		}, id);
+		}, key);
 		this.entities.find(Account.class, id).deposit();
 	}
 

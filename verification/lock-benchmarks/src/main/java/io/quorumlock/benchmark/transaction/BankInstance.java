@@ -66,12 +66,13 @@ final class BankInstance implements AutoCloseable {
 		return this.context.getBean(JdbcTemplate.class);
 	}
 
-	void deposit(long id) throws InterruptedException {
-		Runnable release = (this.client != null) ? this.client.acquire("accounts-" + id) : null;
+	/** Makes a deposit to an account, under the lock with the given key. */
+	void deposit(long id, long key) throws InterruptedException {
+		Runnable release = (this.client != null) ? this.client.acquire("accounts-" + key) : null;
 		switch (this.guard) {
 			case ROW -> this.accounts.depositUnderRowLock(id);
-			case ADVISORY -> this.accounts.depositUnderAdvisoryLock(id);
-			case FENCED, UNFENCED -> this.accounts.depositUnderQuorumLock(id);
+			case ADVISORY -> this.accounts.depositUnderAdvisoryLock(id, key);
+			case FENCED, UNFENCED -> this.accounts.depositUnderQuorumLock(id, key);
 			default -> this.accounts.deposit(id);
 		}
 		if (release != null) {

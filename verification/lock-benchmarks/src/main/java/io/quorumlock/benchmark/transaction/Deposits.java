@@ -2,12 +2,14 @@ package io.quorumlock.benchmark.transaction;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
+import io.quorumlock.benchmark.load.Keys;
 import io.quorumlock.benchmark.load.Load;
 import io.quorumlock.benchmark.load.LoadRunner;
 
@@ -19,29 +21,40 @@ final class Deposits {
 
 	private static final int ACCOUNTS = 1000;
 
+	/** More than the calls of one contestant, so that all have keys of their own. */
+	private static final long KEYS_PER_ACCOUNT = 1_000_000;
+
 	private final LongAdder made = new LongAdder();
 
 	private final Traffic traffic;
 
 	private final long firstId;
 
-	private Deposits(Traffic traffic, long number) {
+	private final Keys keys;
+
+	/** The new keys rise, as the ids of orders do. */
+	private final AtomicLong lastKey;
+
+	private Deposits(Traffic traffic, Keys keys, long number) {
 		this.traffic = traffic;
+		this.keys = keys;
 		this.firstId = number * ACCOUNTS;
+		this.lastKey = new AtomicLong(this.firstId * KEYS_PER_ACCOUNT);
 	}
 
 	/** Serves what {@link #task} returns. */
 	public static void main(String[] arguments) {
-		LoadRunner.serve((task) -> new Deposits(Traffic.valueOf(task.get(0)), Long.parseLong(task.get(1)))
-			.connect(Guard.valueOf(task.get(2)), task.get(3), task.get(4)));
+		LoadRunner.serve((task) -> new Deposits(Traffic.valueOf(task.get(0)), Keys.valueOf(task.get(1)),
+				Long.parseLong(task.get(2)))
+			.connect(Guard.valueOf(task.get(3)), task.get(4), task.get(5)));
 	}
 
 	/**
 	 * Describes the deposits of one contestant.
 	 * @param number differs from that of all other tasks in the same database
 	 */
-	static List<String> task(Traffic traffic, int number, Guard guard, String database, String store) {
-		return List.of(traffic.name(), Integer.toString(number), guard.name(), database, store);
+	static List<String> task(Traffic traffic, Keys keys, int number, Guard guard, String database, String store) {
+		return List.of(traffic.name(), keys.name(), Integer.toString(number), guard.name(), database, store);
 	}
 
 	private Load connect(Guard guard, String database, String store) {
@@ -65,8 +78,10 @@ final class Deposits {
 	}
 
 	private Load.Caller caller(BankInstance instance, long thread) {
-		return (key) -> {
-			instance.deposit(this.firstId + ((this.traffic == Traffic.ONE_KEY) ? 0 : thread * Load.KEYS + key));
+		boolean isShared = this.traffic == Traffic.ONE_KEY;
+		return (call) -> {
+			long id = this.firstId + (isShared ? 0 : thread * Keys.PER_THREAD + Keys.REUSED.of(call));
+			instance.deposit(id, (isShared || this.keys == Keys.REUSED) ? id : this.lastKey.incrementAndGet());
 			this.made.increment();
 			return true;
 		};

@@ -126,7 +126,7 @@ public final class EntityRefresh {
 			}
 			this.deposits++;
 			long start = System.nanoTime();
-			bank.getBean(Accounts.class).depositUnderQuorumLock(1);
+			bank.getBean(Accounts.class).depositUnderQuorumLock(1, 1);
 			return System.nanoTime() - start;
 		}
 		finally {

@@ -29,7 +29,7 @@ enum Guard {
 	static List<Guard> of(Store store, Traffic traffic) {
 		List<Guard> all = switch (store) {
 			case POSTGRESQL -> List.of(NONE, ROW, ADVISORY, FENCED, SHEDLOCK, SPRING_INTEGRATION);
-			case MARIADB -> List.of(NONE, ROW, FENCED, SHEDLOCK, SPRING_INTEGRATION);
+			case MARIADB, MYSQL -> List.of(NONE, ROW, FENCED, SHEDLOCK, SPRING_INTEGRATION);
 			case REDIS -> List.of(NONE, FENCED, UNFENCED, SHEDLOCK, SPRING_INTEGRATION, REDISSON);
 			default -> throw new IllegalArgumentException("Transactions are not measured with " + store);
 		};

@@ -2,14 +2,14 @@ package io.quorumlock.benchmark.transaction;
 
 import java.util.List;
 
+import io.quorumlock.benchmark.load.Keys;
 import io.quorumlock.benchmark.load.Turns;
 
 /** The calls that an application gets. */
 enum Traffic {
 
-	LOCAL("1 thread, distinct keys, loopback", 1, false), LOCAL_16("16 threads, distinct keys, loopback", 16, false),
-	DISTANT("1 thread, distinct keys, 1 ms round trip", 1, true),
-	DISTANT_16("16 threads, distinct keys, 1 ms round trip", 16, true),
+	LOCAL("1 thread, %s, loopback", 1, false), LOCAL_16("16 threads, %s, loopback", 16, false),
+	DISTANT("1 thread, %s, 1 ms round trip", 1, true), DISTANT_16("16 threads, %s, 1 ms round trip", 16, true),
 	ONE_KEY("2 instances × 8 threads on one key, loopback", 16, false), WARM_UP("", Turns.WARM_UP_THREADS, false);
 
 	/** The traffic of each table. */
@@ -27,8 +27,8 @@ enum Traffic {
 		this.isDistant = isDistant;
 	}
 
-	String title() {
-		return this.title;
+	String title(Keys keys) {
+		return this.title.formatted(keys.title());
 	}
 
 	int threads() {

@@ -12,6 +12,7 @@ import io.quorumlock.benchmark.Report;
 import io.quorumlock.benchmark.Versions;
 import io.quorumlock.benchmark.library.Library;
 import io.quorumlock.benchmark.load.Entry;
+import io.quorumlock.benchmark.load.Keys;
 import io.quorumlock.benchmark.load.Network;
 import io.quorumlock.benchmark.load.RemoteRunner;
 import io.quorumlock.benchmark.load.Round;
@@ -46,13 +47,14 @@ public final class Transactions {
 
 			- A figure is the median of the rounds, with the smallest and the largest value in brackets.
 			- **Relative to** divides the calls per second by those under another lock in the same round.
-			- With **distinct keys**, no two threads want the same lock. With **one key**, ShedLock is missing
+			- With **new keys**, each call locks a number that was never used before, such as the id of a new order.
+			  The entities exist already, so that a row lock can be compared. With **one key**, ShedLock is missing
 			  because its callers cannot wait for a lock.
 			- With **loopback**, the application connects directly to servers on the same machine. With a **1 ms
 			  round trip**, a proxy delays the traffic to the database and to Redis as a network would.
 			""";
 
-	private static final List<Store> STORES = List.of(Store.POSTGRESQL, Store.MARIADB, Store.REDIS);
+	private static final List<Store> STORES = List.of(Store.POSTGRESQL, Store.MARIADB, Store.MYSQL, Store.REDIS);
 
 	/** One JVM for each version, which stays for all stores. */
 	private final Map<LibraryVersion, RemoteRunner> jvms = new LinkedHashMap<>();
@@ -115,7 +117,8 @@ public final class Transactions {
 	}
 
 	static String title(Store store, Traffic traffic) {
-		return ((store == Store.REDIS) ? "Redis with the data in PostgreSQL" : store.title()) + ", " + traffic.title();
+		return ((store == Store.REDIS) ? "Redis with the data in PostgreSQL" : store.title()) + ", "
+				+ traffic.title(Keys.selected());
 	}
 
 	/** Returns the rows to which the others are related. */
@@ -133,7 +136,7 @@ public final class Transactions {
 		this.jvms.forEach((version, jvm) -> {
 			String address = (store == Store.REDIS) ? servers.next() : database;
 			for (Guard guard : hasBaseline ? List.of(Guard.FENCED) : Guard.of(store, traffic)) {
-				List<String> task = Deposits.task(traffic, this.tasks++, guard,
+				List<String> task = Deposits.task(traffic, Keys.selected(), this.tasks++, guard,
 						this.network.address(database, traffic.isDistant()),
 						this.network.address(address, traffic.isDistant()));
 				entries

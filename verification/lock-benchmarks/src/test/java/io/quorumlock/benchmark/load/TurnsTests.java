@@ -25,7 +25,7 @@ class TurnsTests {
 
 	@Test
 	void compilerThatStaysBusyFailsTheMeasurement() {
-		Entry busy = new Entry("busy", (length) -> new Round(1, 1, 1, 1, 0.5, 0));
+		Entry busy = new Entry("busy", (length) -> new Round(1, 1, 1, 1, 1, 0.5, 0));
 		assertThatIllegalStateException().isThrownBy(() -> Turns.warmUp(List.of(busy)))
 			.withMessageContaining("still busy for busy");
 	}
@@ -45,7 +45,7 @@ class TurnsTests {
 		PrimitiveIterator.OfDouble shares = DoubleStream.of(compilerShares).iterator();
 		return new Entry(label, (length) -> {
 			this.turns.add(label);
-			return new Round(rate, 1, 1, 1, shares.nextDouble(), 0);
+			return new Round(rate, 1, 1, 1, 1, shares.nextDouble(), 0);
 		});
 	}
 

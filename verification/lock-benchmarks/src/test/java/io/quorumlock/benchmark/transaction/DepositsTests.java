@@ -2,6 +2,7 @@ package io.quorumlock.benchmark.transaction;
 
 import java.time.Duration;
 
+import io.quorumlock.benchmark.load.Keys;
 import io.quorumlock.benchmark.load.RemoteRunner;
 import io.quorumlock.benchmark.load.Store;
 import io.quorumlock.benchmark.versions.LibraryVersion;
@@ -28,7 +29,7 @@ class DepositsTests {
 	}
 
 	private static void deposit(RemoteRunner jvm, Guard guard, PostgresServer server) {
-		jvm.run(Deposits.task(Traffic.ONE_KEY, guard.ordinal(), guard, server.url(), server.url()),
+		jvm.run(Deposits.task(Traffic.ONE_KEY, Keys.NEW, guard.ordinal(), guard, server.url(), server.url()),
 				Duration.ofSeconds(1));
 		jvm.disconnect();
 	}
