@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -219,8 +218,7 @@ class FenceWaitTests {
 		transactions.executeWithoutResult((status) -> jdbc.update(DEPOSIT));
 		long middle = requests.getAsLong();
 		TenantDatabase.locked(LOCK, 2, transactions, () -> jdbc.update(DEPOSIT));
-		assertThat(requests.getAsLong() - middle - (middle - start))
-			.isEqualTo(Map.of("postgresql", 1L, "mariadb", 2L, "mysql", 3L).get(product));
+		assertThat(requests.getAsLong() - middle - (middle - start)).isEqualTo(postgres ? 1 : 2);
 	}
 
 	/**

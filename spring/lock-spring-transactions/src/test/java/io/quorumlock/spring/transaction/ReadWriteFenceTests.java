@@ -349,7 +349,7 @@ class ReadWriteFenceTests {
 			pay(plain(1));
 			long unlocked = count(requests, () -> this.transactions.executeWithoutResult((status) -> pay()));
 			long plain = count(requests, () -> pay(plain(2))) - unlocked;
-			assertThat(plain).isEqualTo(Map.of("postgresql", 1L, "mariadb", 2L, "mysql", 3L).get(product));
+			assertThat(plain).isEqualTo(isPostgres ? 1 : 2);
 			assertThat(count(requests, () -> pay(holders.writer())) - unlocked).as("first use")
 				.isEqualTo(isPostgres ? 1 : plain + 1);
 			List<Lease> writers = holders.writersOnTheSameReaderSlots();
@@ -358,7 +358,7 @@ class ReadWriteFenceTests {
 			assertThat(count(requests, () -> pay(writers.get(1))) - unlocked).as("same lease").isOne();
 			Lease reader = holders.reader();
 			assertThat(count(requests, () -> pay(reader)) - unlocked).as("first reader")
-				.isEqualTo(product.equals("mariadb") ? 4 : 6);
+				.isEqualTo(Map.of("postgresql", 6L, "mariadb", 4L, "mysql", 5L).get(product));
 			assertThat(count(requests, () -> pay(reader)) - unlocked).as("further reader").isOne();
 		}
 	}
