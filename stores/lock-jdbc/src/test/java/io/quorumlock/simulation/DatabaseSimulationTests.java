@@ -64,6 +64,12 @@ class DatabaseSimulationTests {
 		assertThat(simulation.failures()).as(() -> SimulationTests.describe(simulation)).isEmpty();
 	}
 
+	@Test
+	void renewalThatWaitsForItsRowEndsWithTheDataOfItsServer() {
+		Simulation simulation = Simulation.run(new OnDatabases(null), 1798995248201L, 1);
+		assertThat(simulation.failures()).as(() -> SimulationTests.describe(simulation)).isEmpty();
+	}
+
 	@ParameterizedTest
 	@EnumSource
 	@Tag("slow")

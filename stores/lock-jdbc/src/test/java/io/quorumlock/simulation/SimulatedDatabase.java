@@ -48,6 +48,9 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 
 	private long addedRows;
 
+	/** How often the data was lost or replaced. */
+	long wipes;
+
 	/** The part of the row of the view that the rules do not know. */
 	long turnover;
 
@@ -174,6 +177,7 @@ public class SimulatedDatabase extends SimulatedNode implements LeaseTables {
 	@Override
 	public void wipe() {
 		super.wipe();
+		this.wipes++;
 		this.versions.clear();
 	}
 

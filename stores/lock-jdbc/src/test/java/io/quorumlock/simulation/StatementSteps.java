@@ -150,10 +150,14 @@ final class StatementSteps implements LeaseTables {
 		return step(() -> this.database.add(id, session));
 	}
 
-	/** The statement reads the clock, and may then wait for the row. */
+	/**
+	 * The statement reads the clock, and may then wait for the row. It cannot go on in
+	 * other data, because a crash or a failover ends it, and a restore waits for it.
+	 */
 	@Override
 	public boolean change(SessionId id, SessionRecord former, SessionRecord next) throws SQLException {
-		return step(() -> this.database.mayChange(id, former)) && step(() -> this.database.change(id, former, next));
+		long wipes = step(() -> this.database.mayChange(id, former) ? this.database.wipes : -1L);
+		return wipes >= 0 && step(() -> wipes == this.database.wipes && this.database.change(id, former, next));
 	}
 
 	@Override
