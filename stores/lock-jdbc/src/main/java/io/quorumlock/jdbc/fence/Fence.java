@@ -398,9 +398,10 @@ public final class Fence {
 		List<Object> values = mayBeNew ? guard.after(token, key, token, key) : guard.after(token, key);
 		values.addAll(guard.values());
 		String applies = "token <= values(token)" + (guard.condition().isEmpty() ? "" : " and " + guard.condition());
-		String sql = "insert into lock_fence (token, name, raised_at) values "
-				+ (mayBeNew ? "(?, ?, from_unixtime(unix_timestamp() - 1)), " : "") + "(?, ?, current_timestamp) "
-				+ "on duplicate key update raised_at = if(" + applies + ", values(raised_at), raised_at), "
+		Dialect dialect = entry.dialect();
+		String sql = dialect.countedInsert() + " lock_fence (token, name, raised_at) values "
+				+ (mayBeNew ? "(?, ?, " + dialect.countedTime(-1) + "), " : "") + "(?, ?, " + dialect.countedTime(0)
+				+ ") on duplicate key update raised_at = if(" + applies + ", values(raised_at), raised_at), "
 				+ "token = if(" + applies + ", values(token), token)";
 		return entry.change(sql, values) > (mayBeNew ? 2 : 1);
 	}

@@ -29,12 +29,18 @@ import org.jspecify.annotations.Nullable;
 final class WriterRows implements FenceRows {
 
 	/**
-	 * Changes each row that has no higher token, even if it has this token and this time
-	 * already. The update count then shows whether any row has a higher token.
+	 * Changes each row that has no higher token, unless it has this token and this time
+	 * already. If all rows are changed, none has a higher token.
 	 */
 	private static final String MYSQL_UPDATE = " on duplicate key update raised_at = if(token > values(token), "
-			+ "raised_at, if(raised_at = current_timestamp, from_unixtime(unix_timestamp() - 1), current_timestamp)), "
-			+ "token = greatest(token, values(token))";
+			+ "raised_at, values(raised_at)), token = greatest(token, values(token))";
+
+	/**
+	 * Over how many seconds the times of successive writers are spread. Writers that pass
+	 * the lock on keep the tokens of the reader slots, so only the time changes these
+	 * rows.
+	 */
+	private static final int SPREAD_SECONDS = 61;
 
 	private static final String POSTGRESQL_UPDATE = " on conflict (name) do update set token = excluded.token, "
 			+ "raised_at = current_timestamp where f.token <= excluded.token";
@@ -128,8 +134,10 @@ final class WriterRows implements FenceRows {
 					values(guard)) == size;
 		}
 		else {
+			String time = entry.dialect().countedTime(this.rows.get(0).token() % SPREAD_SECONDS);
 			// An updated row counts twice
-			isProven = entry.change("insert into lock_fence (token, name) select t, n from (select ? as t, ? as n"
+			isProven = entry.change(entry.dialect().countedInsert()
+					+ " lock_fence (token, name, raised_at) select t, n, " + time + " from (select ? as t, ? as n"
 					+ " union all select ?, ?".repeat(size - 1) + ") r where " + condition(guard) + MYSQL_UPDATE,
 					values(guard)) == 2 * size;
 		}

@@ -214,6 +214,36 @@ public enum Dialect {
 				: "true";
 	}
 
+	/**
+	 * Returns how an upsert of MySQL or MariaDB begins if its update count has to prove
+	 * something. A condition that keeps a timestamp may convert it to the local time and
+	 * back. That moves a time from the hour that repeats in autumn, so a refused row
+	 * would count as changed. MySQL always converts, and therefore runs the statement in
+	 * UTC. MariaDB does not convert if <em>both</em> results of the condition are
+	 * columns, as in {@code if(..., values(since), since)}.
+	 */
+	public String countedInsert() {
+		return (this == MYSQL) ? "insert /*+ set_var(time_zone = '+00:00') */ into" : "insert into";
+	}
+
+	/**
+	 * Returns a time for a {@link #countedInsert()}. It has been converted to a local
+	 * time and back, so it does not mislead an earlier version whose session has that
+	 * zone. On MySQL, the zone is that of the machine, because reading a variable would
+	 * cause a warning with {@code binlog_format=STATEMENT}.
+	 * @param seconds how far the time is ahead of the clock
+	 */
+	public String countedTime(long seconds) {
+		return countedTime(seconds, "'SYSTEM'");
+	}
+
+	/** Like {@link #countedTime(long)}, with an expression for the zone on MySQL. */
+	String countedTime(long seconds, String zone) {
+		String time = "from_unixtime(unix_timestamp() + " + seconds + ")";
+		return (this != MYSQL) ? time
+				: "convert_tz(convert_tz(" + time + ", '+00:00', " + zone + "), " + zone + ", '+00:00')";
+	}
+
 	/** Returns the clause that share-locks the rows of a query. */
 	public String shared() {
 		return this.shared;

@@ -35,9 +35,9 @@ final class MySqlMergedStatement {
 	 * and a release leaves the number of its lease in the row.
 	 */
 	private static final String ACQUIRE_OR_RELEASE = """
-			insert into lock_name (name, holder, token, since, session_id, lease, fence, fence_kept_until,
+			%7$s lock_name (name, holder, token, since, session_id, lease, fence, fence_kept_until,
 				queue_kept_until, kept_until, version)
-			select q.name, if(q.token > 0, s.holder, null), nullif(q.token, 0), current_timestamp,
+			select q.name, if(q.token > 0, s.holder, null), nullif(q.token, 0), %8$s,
 				if(q.token > 0, s.id, null), q.lease, q.fence, %2$s, 0, %2$s, %1$s
 			from (ROWS) q, lock_session s, lock_node n, lock_name m
 			where s.id = ? and s.connection_number = ? and s.expires_at > %1$s / 1000
@@ -61,12 +61,13 @@ final class MySqlMergedStatement {
 
 	/**
 	 * The statement for a single release. It grants nothing, so it skips the markers,
-	 * whose check is the most expensive part of the merged statement.
+	 * whose check is the most expensive part of the merged statement. Its time goes
+	 * through the local zone for the reason that {@link Dialect#countedTime(long)} gives.
 	 */
 	private static final String RELEASE = """
-			update lock_name set version = version + 1, holder = null, since = current_timestamp, successor = null,
-				fence_kept_until = %1$s, kept_until = greatest(if(texts is null, 0, kept_until), %1$s),
-				token = null, session_id = null
+			update lock_name set version = version + 1, holder = null, token = null, session_id = null, successor = null,
+				since = from_unixtime(unix_timestamp()), fence_kept_until = %1$s,
+				kept_until = greatest(if(texts is null, 0, kept_until), %1$s)
 			where name = ? and session_id = ? and lease = ? and queue is null
 				and exists (select 1 from lock_session s where s.id = ? and s.connection_number = ?)
 			""";
@@ -117,7 +118,8 @@ final class MySqlMergedStatement {
 				CHANGES.stream()
 					.map((change) -> change.replaceFirst("(\\w+)=(.*)",
 							"lock_name.$1 = if(" + APPLIES + ", $2, lock_name.$1)"))
-					.collect(Collectors.joining(", ")));
+					.collect(Collectors.joining(", ")),
+				dialect.countedInsert(), dialect.countedTime(0, "@@global.time_zone"));
 	}
 
 	/** See {@link LeaseTables#acquireOrRelease}. */

@@ -204,7 +204,7 @@ class MergedStatementTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "nothing happens, 4", "it keeps no more, 2", "it loses them, 2" })
+	@CsvSource({ "nothing happens, 4", "it keeps no more, 2", "it loses them, 1" })
 	@Installed("mariadbd")
 	void mariaDbKeepsTheStatementsOfALoneCallerIfItCan(String event, int callsByName) throws SQLException {
 		String url = SharedDatabases.mariaDb() + "&useResetConnection=true";
