@@ -61,11 +61,14 @@ final class RawClient implements LockClient {
 	public Runnable acquire(String name) {
 		String owner = Long.toString(this.owners.incrementAndGet());
 		awaitMajority((node) -> node.set(name, owner, IF_FREE).thenApply("OK"::equals));
-		Function<RedisAsyncCommands<String, String>, CompletionStage<Long>> delete = (node) -> node.evalsha(this.script,
-				ScriptOutputType.INTEGER, new String[] { name }, owner);
-		return this.awaitsRelease
-				? () -> awaitMajority((node) -> delete.apply(node).thenApply((deleted) -> deleted == 1))
-				: () -> this.nodes.forEach(delete::apply);
+		if (this.awaitsRelease) {
+			return () -> awaitMajority((node) -> delete(node, name, owner).thenApply((deleted) -> deleted == 1));
+		}
+		return () -> this.nodes.forEach((node) -> delete(node, name, owner));
+	}
+
+	private CompletionStage<Long> delete(RedisAsyncCommands<String, String> node, String name, String owner) {
+		return node.evalsha(this.script, ScriptOutputType.INTEGER, new String[] { name }, owner);
 	}
 
 	/** Sets no timer, whose thread would have to be woken for each lock. */

@@ -20,54 +20,39 @@ import org.redisson.config.SingleServerConfig;
  */
 final class RedissonLockClient implements LockClient {
 
-	/** Redisson checks its timeouts at this interval, so shorter ones gain little. */
+	/** A shorter timeout would be reached by ordinary pauses of a busy machine. */
 	private static final int IMPATIENT_MILLIS = 50;
 
 	private final List<RedissonClient> clients;
 
 	private final Map<String, RSemaphore> semaphores = new ConcurrentHashMap<>();
 
-	private final boolean ignoresFailedRelease;
-
-	private RedissonLockClient(List<String> uris, Consumer<SingleServerConfig> settings, boolean ignoresFailedRelease) {
+	private RedissonLockClient(List<String> uris, Consumer<SingleServerConfig> settings) {
 		this.clients = uris.stream().map((uri) -> {
 			Config config = new Config();
 			settings.accept(config.useSingleServer().setAddress(uri));
 			return Redisson.create(config);
 		}).toList();
-		this.ignoresFailedRelease = ignoresFailedRelease;
 	}
 
 	static RedissonLockClient withDefaults(List<String> uris) {
 		return new RedissonLockClient(uris, (server) -> {
-		}, false);
+		});
 	}
 
-	/** Gives up on a node quickly, and accepts a release that fails on some nodes. */
+	/** Gives up on a node quickly, and does not try again. */
 	static RedissonLockClient impatient(List<String> uris) {
 		return new RedissonLockClient(uris,
 				(server) -> server.setTimeout(IMPATIENT_MILLIS)
 					.setRetryAttempts(0)
-					.setRetryDelay(new ConstantDelay(Duration.ofMillis(IMPATIENT_MILLIS))),
-				true);
+					.setRetryDelay(new ConstantDelay(Duration.ofMillis(IMPATIENT_MILLIS))));
 	}
 
 	@Override
 	@SuppressWarnings("deprecation")
 	public Runnable acquire(String name) throws InterruptedException {
 		RLock[] locks = this.clients.stream().map((client) -> client.getLock(name)).toArray(RLock[]::new);
-		Runnable release = acquire((locks.length == 1) ? locks[0] : new RedissonRedLock(locks));
-		return this.ignoresFailedRelease ? () -> tryToRun(release) : release;
-	}
-
-	private static void tryToRun(Runnable release) {
-		try {
-			release.run();
-		}
-		catch (RuntimeException ex) {
-			// Redisson has sent the release to all nodes, and reports the one that has
-			// failed
-		}
+		return acquire((locks.length == 1) ? locks[0] : new RedissonRedLock(locks));
 	}
 
 	@Override

@@ -44,16 +44,18 @@ public final class QuorumComparison {
 			  waiting for a taken lock, and no protection against a node that restarts.
 			- **Redisson** is its deprecated `RedissonRedLock`, which asks one node after the other, and waits for
 			  its release. It has its default settings while all nodes work.
-			- **Redisson, tuned** takes its place when a node has failed, because each call would fail with the
-			  defaults. It has `timeout` and `retryDelay` of 50 ms and `retryAttempts: 0`, and the caller ignores the
-			  exception that `unlock()` throws.
+			- **Redisson, tuned** takes its place when a node has failed, because with the defaults, a single call
+			  then outlasts many rounds. It has a `timeout` and a `retryDelay` of 50 ms, and `retryAttempts: 0`.
 
 			Each library has a JVM and nodes of its own, and the libraries take turns, round after round. Before
 			each table, they warm up until the JIT compiler has worked for less than 5 % of two seconds in a row.
+			A node of Quorum Lock deletes a released key after a minute, and most tables end sooner, so the figures
+			include the search for such keys but hardly any deletions.
 
 			- A figure is the median of the rounds, with the smallest and the largest value in brackets.
 			- **Processor time** and **Allocation** are those of all Java threads of the application, for one call.
-			- **Relative to** divides the calls per second by those of the last row in the same round. For a thread
+			  They do not include the nodes.
+			- **Relative to** divides the calls per second by those of the limit in the same round. For a thread
 			  that **pauses** for 2 ms between its calls, it compares the median times instead, which leave the pauses
 			  out. Higher is better in both cases.
 			- **Failed calls** is the sum of all rounds.
@@ -122,7 +124,10 @@ public final class QuorumComparison {
 				.mapToObj((i) -> entry(contestants.get(i), situation, quorums.get(i), true))
 				.toList();
 			// All libraries connect while their nodes work
-			entries.forEach((entry) -> entry.run().apply(Duration.ofMillis(100)));
+			for (Entry entry : entries) {
+				Assert.state(entry.run().apply(Duration.ofMillis(100)).failedCalls() == 0,
+						entry.label() + " has failed");
+			}
 			quorums.forEach((quorum) -> situation.strike(quorum.server(0), this.network));
 			Standings standings = addColumns(this.turns.measure(entries), situation);
 			this.jvms.values().forEach(RemoteRunner::disconnect);
