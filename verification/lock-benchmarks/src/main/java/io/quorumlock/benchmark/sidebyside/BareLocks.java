@@ -32,8 +32,10 @@ final class BareLocks {
 	/** A writer stays for a moment, so that an overlap would be noticed. */
 	private static final long WRITE_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
-	/** Keeps the keys apart from those of the other contestants on the same server. */
-	private final String prefix = ProcessHandle.current().pid() + "-";
+	private static final AtomicInteger LOADS = new AtomicInteger();
+
+	/** Keeps the keys apart from those of other contestants and of earlier loads. */
+	private final String prefix = ProcessHandle.current().pid() + "-" + LOADS.incrementAndGet() + "-";
 
 	private final String sharedKey = this.prefix + "hot";
 
@@ -41,18 +43,22 @@ final class BareLocks {
 
 	private final Occupants occupants = new Occupants();
 
-	private BareLocks() {
+	private final Keys keys;
+
+	private BareLocks(Keys keys) {
+		this.keys = keys;
 	}
 
 	/** Serves what {@link #task} returns. */
 	public static void main(String[] arguments) {
-		LoadRunner.serve((task) -> new BareLocks().connect(Access.valueOf(task.get(0)), Integer.parseInt(task.get(1)),
-				Library.valueOf(task.get(2)), task.subList(3, task.size())));
+		LoadRunner.serve((task) -> new BareLocks(Keys.valueOf(task.get(0))).connect(Access.valueOf(task.get(1)),
+				Integer.parseInt(task.get(2)), Library.valueOf(task.get(3)), task.subList(4, task.size())));
 	}
 
 	static List<String> task(Access access, int threads, Library library, List<String> addresses) {
-		return Stream.concat(Stream.of(access.name(), Integer.toString(threads), library.name()), addresses.stream())
-			.toList();
+		Stream<String> words = Stream.of(Keys.selected().name(), access.name(), Integer.toString(threads),
+				library.name());
+		return Stream.concat(words, addresses.stream()).toList();
 	}
 
 	private Load connect(Access access, int threads, Library library, List<String> addresses) {
@@ -70,7 +76,7 @@ final class BareLocks {
 		SplittableRandom random = new SplittableRandom(thread);
 		return switch (access) {
 			case DISTINCT, PAUSED -> (call) -> {
-				client.acquire(ownPrefix + Keys.REUSED.of(call)).run();
+				client.acquire(ownPrefix + this.keys.of(call)).run();
 				return true;
 			};
 			case ONE_KEY, INSTANCES -> (call) -> hold(client.acquire(this.sharedKey), 1);

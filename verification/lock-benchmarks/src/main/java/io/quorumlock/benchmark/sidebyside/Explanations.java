@@ -18,7 +18,8 @@ final class Explanations {
 			- **Median time** and **99th percentile** are the time that one thread needs to acquire and release a
 			  lock.
 			- **Relative to** divides the locks per second by those of another library in the same round.
-			- With **distinct keys**, no two threads want the same lock.
+			- With **new keys**, each lock has a key that was never used before, such as the id of a new order. The
+			  thread that pauses has new keys too.
 			- With **loopback**, the libraries connect directly to a server on the same machine. The ratios then
 			  mostly show how quickly the machine wakes a thread, and can differ by a factor of two on another
 			  machine.

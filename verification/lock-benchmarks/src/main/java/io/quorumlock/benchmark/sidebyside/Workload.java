@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.quorumlock.benchmark.library.Library;
+import io.quorumlock.benchmark.load.Keys;
 import io.quorumlock.benchmark.load.Store;
 
 /**
@@ -87,7 +88,8 @@ enum Workload {
 
 	String title() {
 		String work = switch (this.access) {
-			case DISTINCT -> ((this.threads == 1) ? "1 thread" : this.threads + " threads") + ", distinct keys";
+			case DISTINCT ->
+				((this.threads == 1) ? "1 thread" : this.threads + " threads") + ", " + Keys.selected().title();
 			case PAUSED -> "1 thread that pauses for 2 ms between its locks";
 			case ONE_KEY -> "16 threads on one key";
 			case INSTANCES -> "4 instances × 4 threads on one key";
