@@ -16,7 +16,7 @@ final class FootprintResults {
 			the service is ready. The allocation is that of the main thread, and is mostly garbage by then. The
 			figures are the medians of %s rounds, and the brackets hold the middle half of the rounds.
 
-			The processor time varies widely from start to start, so a difference of a few percent means nothing.
+			The processor time varies widely from start to start, so a difference below ten percent means little.
 			On a database, both starters run the same code of the library.
 			""";
 

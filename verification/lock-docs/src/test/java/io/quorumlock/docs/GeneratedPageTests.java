@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.util.stream.Stream;
 
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +35,18 @@ class GeneratedPageTests {
 		}
 		assertThat(page.path()).as(ADVICE).exists();
 		assertThat(Page.read(page.path()).text()).as(ADVICE).isEqualTo(page.text());
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			One thread                         | 3 nodes, 1 thread
+			16 threads                         | 3 nodes, 16 threads
+			One thread, while a node is dead   | 1 of 3 nodes is dead, 1 thread
+			One thread, while a node is frozen | 1 of 3 nodes is frozen, 1 thread
+			""")
+	void readmeHasThePublishedFiguresOfTheQuorum(String row, String situation) {
+		assertThat(Page.read(Page.ROOT.resolve("README.md")).text())
+			.contains("| " + row + " | " + String.join(" | ", QuorumResults.rates(situation)) + " |");
 	}
 
 }

@@ -35,8 +35,9 @@ final class ResultsPage {
 	}
 
 	static String text() {
-		return String.join("\n", INTRODUCTION, TransactionResults.text(), SpeedResults.text(), PortableResults.text(),
-				FaultResults.text(), FootprintResults.text(), RecoveryResults.text(), OperationResults.text());
+		return String.join("\n", INTRODUCTION, QuorumResults.text(), TransactionResults.text(), SpeedResults.text(),
+				PortableResults.text(), FaultResults.text(), FootprintResults.text(), RecoveryResults.text(),
+				OperationResults.text());
 	}
 
 	/** Returns a table in Markdown, whose columns after the given number are figures. */

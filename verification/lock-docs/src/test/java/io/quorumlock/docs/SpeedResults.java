@@ -28,17 +28,21 @@ final class SpeedResults {
 	private static final Store POSTGRES = new Store("PostgreSQL", "", ALL,
 			List.of("ShedLock", "Spring Integration", "`pg_advisory_lock`"));
 
-	private static final List<Store> OTHERS = List.of(new Store("MariaDB", "", LOCAL, List.of("ShedLock")),
-			new Store("MongoDB, single server", "", LOCAL, List.of("ShedLock")),
-			new Store("MongoDB, replica set of three", "", LOCAL, List.of("ShedLock")),
-			new Store("etcd, one member", "", LOCAL, List.of("jetcd")));
+	private static final Store MARIADB = new Store("MariaDB", "", LOCAL, List.of("ShedLock"));
+
+	private static final Store REPLICA_SET = new Store("MongoDB, replica set of three", "", LOCAL, List.of("ShedLock"));
+
+	private static final Store ETCD = new Store("etcd, one member", "", LOCAL, List.of("jetcd"));
+
+	private static final List<Store> OTHERS = List.of(MARIADB,
+			new Store("MongoDB, single server", "", LOCAL, List.of("ShedLock")), REPLICA_SET, ETCD);
 
 	private static final String TEXT = """
 			## The bare lock
 
 			The tables show how many locks one instance acquires and releases per second in a loop that does nothing
-			else, so higher is better. No two threads want the same lock. Redis is a single server, `pg_advisory_lock`
-			is PostgreSQL's own lock, and jetcd uses etcd's own lock.
+			else, so higher is better. Each lock has a new key. Redis is a single server,
+			`pg_advisory_lock` is PostgreSQL's own lock, and jetcd uses etcd's own lock.
 
 			%s
 			Two things explain much of the difference. By default, a caller of Quorum Lock does not wait for the store
@@ -48,6 +52,9 @@ final class SpeedResults {
 			The other stores were measured only locally:
 
 			%s
+			Quorum Lock is not always the fastest. A single local thread gets more locks from `pg_advisory_lock`, from
+			ShedLock on MariaDB, and from jetcd. With 32 threads on a replica set of MongoDB, ShedLock is faster too.
+
 			If threads compete for the same lock, Quorum Lock passes it from thread to thread within an instance. With
 			four instances of four threads on one lock in a local Redis, it reached %s locks per second, Spring
 			Integration %s and Redisson %s.
@@ -71,13 +78,23 @@ final class SpeedResults {
 	}
 
 	private String section() {
+		requireLoss(POSTGRES, LOCAL.get(0), "`pg_advisory_lock`");
+		requireLoss(MARIADB, LOCAL.get(0), "ShedLock");
+		requireLoss(ETCD, LOCAL.get(0), "jetcd");
+		requireLoss(REPLICA_SET, LOCAL.get(1), "ShedLock");
 		List<Store> main = List.of(REDIS, POSTGRES);
 		Table contended = this.file.table("Redis, 4 instances × 4 threads on one key, loopback");
 		String versions = String.join(", ", this.file.fact("Server"), this.file.fact("Clients"),
 				this.file.fact("MongoDB and etcd"));
 		return TEXT.formatted(table(main, ALL), table(OTHERS, LOCAL), contended.cell(REDIS.row(OURS), RATE),
 				contended.cell(REDIS.row("Spring Integration"), RATE), contended.cell(REDIS.row("Redisson"), RATE),
-				afterPauses(List.of(REDIS, POSTGRES, OTHERS.get(0))), ResultsPage.source(this.file, versions));
+				afterPauses(List.of(REDIS, POSTGRES, MARIADB)), ResultsPage.source(this.file, versions));
+	}
+
+	private void requireLoss(Store store, Load load, String peer) {
+		Table table = measured(store, load);
+		ResultsPage.require(table.number(peer, RATE) > table.number(OURS, RATE),
+				peer + " is faster on " + store.name());
 	}
 
 	private String table(List<Store> stores, List<Load> loads) {
@@ -111,7 +128,7 @@ final class SpeedResults {
 	}
 
 	private Table measured(Store store, Load load) {
-		return this.file.table("%s, %s, distinct keys, %s".formatted(store.name(), load.threads(),
+		return this.file.table("%s, %s, new keys, %s".formatted(store.name(), load.threads(),
 				load.isLocal() ? "loopback" : "1 ms round trip"));
 	}
 
