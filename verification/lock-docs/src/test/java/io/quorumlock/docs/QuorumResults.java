@@ -36,9 +36,10 @@ final class QuorumResults {
 			For the thread that pauses for 2 ms between its calls, the brackets compare the median times of a call.
 			A slow node needs 100 ms more for each round trip. No call failed.
 
-			A single caller of Quorum Lock is slower than the limit, because the script on the nodes does more than `SET`.
-			On three nodes, a call also cost the application %s µs of processor time and %s kB of allocation, against
-			%s µs and %s kB. Concurrent callers share their requests to a node, which makes up for some of that.
+			A single caller of Quorum Lock is slower than the limit, because the script on the nodes does more than
+			`SET`. On three nodes, a call also cost the application %s µs of processor time and %s kB of
+			allocation, against %s µs and %s kB. Concurrent callers share their requests to a node, which makes up
+			for some of that.
 
 			Redisson's `RedissonRedLock`, which is deprecated, asks one node after the other and waits for its
 			release. For the rows with a failed node, it has a timeout of 50 ms and no retries, because it is far

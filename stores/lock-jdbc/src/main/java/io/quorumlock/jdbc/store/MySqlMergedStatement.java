@@ -65,8 +65,8 @@ final class MySqlMergedStatement {
 	 * through the local zone for the reason that {@link Dialect#countedTime(long)} gives.
 	 */
 	private static final String RELEASE = """
-			update lock_name set version = version + 1, holder = null, token = null, session_id = null, successor = null,
-				since = from_unixtime(unix_timestamp()), fence_kept_until = %1$s,
+			update lock_name set version = version + 1, holder = null, token = null, session_id = null,
+				successor = null, since = from_unixtime(unix_timestamp()), fence_kept_until = %1$s,
 				kept_until = greatest(if(texts is null, 0, kept_until), %1$s)
 			where name = ? and session_id = ? and lease = ? and queue is null
 				and exists (select 1 from lock_session s where s.id = ? and s.connection_number = ?)

@@ -1,6 +1,7 @@
 package io.quorumlock.benchmark.load;
 
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
@@ -16,7 +17,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
-import com.sun.management.ThreadMXBean;
+import javax.management.JMX;
+
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +37,10 @@ public final class LoadRunner {
 
 	private static final Logger logger = LoggerFactory.getLogger(LoadRunner.class);
 
-	private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+	private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+
+	private static final Allocations ALLOCATIONS = JMX.newMBeanProxy(ManagementFactory.getPlatformMBeanServer(),
+			THREADS.getObjectName(), Allocations.class);
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -101,11 +106,11 @@ public final class LoadRunner {
 
 	private Round run(Load load, long millis) {
 		Map<Long, Long> processorBefore = ofEachThread(THREADS::getThreadCpuTime);
-		Map<Long, Long> bytesBefore = ofEachThread(THREADS::getThreadAllocatedBytes);
+		Map<Long, Long> bytesBefore = ofEachThread(ALLOCATIONS::getThreadAllocatedBytes);
 		long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
 		List<Calls> calls = onAllThreads(load, (caller) -> callUntil(end, caller, load.pause().toNanos()));
 		long processor = growth(processorBefore, THREADS::getThreadCpuTime);
-		long bytes = growth(bytesBefore, THREADS::getThreadAllocatedBytes);
+		long bytes = growth(bytesBefore, ALLOCATIONS::getThreadAllocatedBytes);
 		double count = calls.stream().mapToDouble(Calls::count).sum();
 		long[] nanos = calls.stream().flatMapToLong(Calls::nanos).sorted().toArray();
 		long compiledBefore = this.compilerMillis;
@@ -161,6 +166,14 @@ public final class LoadRunner {
 
 	private static double percentile(long[] sorted, int percent) {
 		return (sorted.length > 0) ? sorted[(int) ((long) sorted.length * percent / 100)] : Double.NaN;
+	}
+
+	/** The counter that HotSpot adds to the standard bean for threads. */
+	public interface Allocations {
+
+		/** Returns how many bytes a thread has allocated, or -1 if it has ended. */
+		long getThreadAllocatedBytes(long thread);
+
 	}
 
 	private record Calls(double count, long failed, LongStream nanos) {
