@@ -6,14 +6,19 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
+import io.quorumlock.testkit.TestTimeouts;
 import org.redisson.Redisson;
 import org.redisson.RedissonRedLock;
 import org.redisson.api.RLock;
 import org.redisson.api.RSemaphore;
 import org.redisson.api.RedissonClient;
+import org.redisson.client.RedisConnectionException;
+import org.redisson.client.RedisTimeoutException;
 import org.redisson.config.Config;
 import org.redisson.config.ConstantDelay;
 import org.redisson.config.SingleServerConfig;
+
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * The locks of Redisson, renewed by its watchdog.
@@ -31,8 +36,27 @@ final class RedissonLockClient implements LockClient {
 		this.clients = uris.stream().map((uri) -> {
 			Config config = new Config();
 			settings.accept(config.useSingleServer().setAddress(uri));
-			return Redisson.create(config);
+			return connect(config);
 		}).toList();
+	}
+
+	/**
+	 * Redisson applies its timeout to the first command of a connection too, and does not
+	 * start if a busy machine misses it.
+	 */
+	private static RedissonClient connect(Config config) {
+		long deadline = System.nanoTime() + TestTimeouts.LIMIT.toNanos();
+		while (true) {
+			try {
+				return Redisson.create(config);
+			}
+			catch (RedisConnectionException ex) {
+				boolean hasTimedOut = NestedExceptionUtils.getRootCause(ex) instanceof RedisTimeoutException;
+				if (!hasTimedOut || System.nanoTime() - deadline > 0) {
+					throw ex;
+				}
+			}
+		}
 	}
 
 	static RedissonLockClient withDefaults(List<String> uris) {

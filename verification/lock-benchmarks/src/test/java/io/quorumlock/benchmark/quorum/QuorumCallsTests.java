@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
 /** Tests that the contestants really lock a new key for each call, in all rounds. */
 @RealTime
@@ -48,6 +49,15 @@ class QuorumCallsTests {
 			quorum.server(0).kill();
 
 			Await.until("calls succeed", () -> jvm.run(task, Duration.ofSeconds(1)).rate(), (rate) -> rate > 0);
+		}
+	}
+
+	@Test
+	void impatientRedissonStartsAlthoughANodeAnswersLate() {
+		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+			quorum.server(2).execute("CLIENT PAUSE 10000");
+
+			assertThatNoException().isThrownBy(() -> Library.IMPATIENT_REDISSON.connect(quorum.uris()).close());
 		}
 	}
 
