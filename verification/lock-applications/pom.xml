@@ -349,6 +349,7 @@
 			<artifactId>r2dbc-spi</artifactId>
 			<scope>test</scope>
 		</dependency>
+		<!-- Spring Boot 3.5 would run it, so an application with a database sets spring.flyway.enabled=false -->
 		<dependency>
 			<groupId>org.flywaydb</groupId>
 			<artifactId>flyway-core</artifactId>

@@ -49,6 +49,7 @@ final class CallerApplication implements AutoCloseable {
 		}
 		this.context = builder.web(WebApplicationType.NONE)
 			.initializers(new Unhurried())
+			.properties("spring.flyway.enabled=false")
 			.run(Stream
 				.concat(Stream.of(arguments), Stream.of("--spring.datasource.url=" + url,
 						"--spring.application.name=shop", "--lock.nodes=datasource", "--lock.restart-guard=0"))

@@ -71,7 +71,8 @@ class DataInDerbyTests {
 					"spring.datasource.driver-class-name=org.apache.derby.client.ClientAutoloadedDriver",
 					"spring.datasource.username=" + derby.user(), "spring.datasource.password=" + derby.password(),
 					"lock.nodes=redis://127.0.0.1:" + redis.port(), "lock.restart-guard=0",
-					"lock.fence-transactions=true", "lock.jdbc.table-prefix=" + derby.tablePrefix());
+					"lock.fence-transactions=true", "lock.jdbc.table-prefix=" + derby.tablePrefix(),
+					"spring.flyway.enabled=false");
 	}
 
 	@EnableAutoConfiguration(exclude = DataRedisAutoConfiguration.class)
