@@ -24,7 +24,7 @@ final class RecoveryResults {
 			| PostgreSQL | The server crashes. | 2.4 |
 			| PostgreSQL | A standby server takes over. | 1.8 |
 			| Redis | The server loses its data, and the roll call cannot help. | 30.1 to 30.2 |
-			| PostgreSQL, 100 instances | The server crashes. | 9 |
+			| PostgreSQL, 100 instances | The server crashes. | 9 to 15 |
 			| Redis, 100 instances | The server crashes. | 2 |
 			| MongoDB | The primary freezes. | %d to %d |
 
@@ -37,8 +37,9 @@ final class RecoveryResults {
 
 			The time for a replica under the same address comes from the [failure
 			scenarios](#lost-updates-under-failures), and counts from the kill of the primary. The times for 100
-			instances come from `.ci/deep fleet`. The range for MongoDB covers %d elections on a busy machine, and
-			counts from the freeze until the leases of five instances were renewed again (`-Dworkloads=frozen-primary`).
+			instances come from two runs of `.ci/deep fleet`, in which the instances and the server share two cores.
+			The range for MongoDB covers %d elections on a busy machine, and counts from the freeze until the leases of
+			five instances were renewed again (`-Dworkloads=frozen-primary`).
 			""";
 
 	private RecoveryResults() {
