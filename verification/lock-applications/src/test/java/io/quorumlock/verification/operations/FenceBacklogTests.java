@@ -28,10 +28,13 @@ class FenceBacklogTests {
 		try (FenceBacklog database = new FenceBacklog(product, ROWS);
 				Warnings warnings = new Warnings(FenceCleanup.class)) {
 			List<FencedShop> shops;
-			try (FencedShop first = new FencedShop(database.url()).beginBooking();
+			// On a slow machine, the cleanup could end while the second shop starts
+			try (FencedShop first = new FencedShop(database.url()).suspendCleanup().beginBooking();
 					FencedShop second = new FencedShop(database.url(), "spring.datasource.hikari.maximum-pool-size=1")
+						.suspendCleanup()
 						.beginBooking()) {
 				shops = List.of(first, second);
+				shops.forEach(FencedShop::resumeCleanup);
 				Await.sparinglyUntil("the cleanup has begun", () -> !database.claim().isEmpty());
 				long before = second.booked.get();
 				Await.sparinglyUntil("the cleanup has ended", database::isCleaned);

@@ -19,6 +19,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.Lifecycle;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.transaction.annotation.Transactional;
 
@@ -49,6 +50,20 @@ final class FencedShop implements AutoCloseable {
 					"spring.datasource.hikari.maximum-pool-size=2",
 					"spring.datasource.hikari.connection-timeout=" + TestTimeouts.MILLIS)
 			.run(Stream.of(properties).map("--"::concat).toArray(String[]::new));
+	}
+
+	/** Keeps the cleanup from beginning, until {@link #resumeCleanup()} is called. */
+	FencedShop suspendCleanup() {
+		cleanup().stop();
+		return this;
+	}
+
+	void resumeCleanup() {
+		cleanup().start();
+	}
+
+	private Lifecycle cleanup() {
+		return this.context.getBean("lockFenceCleanup", Lifecycle.class);
 	}
 
 	FencedShop beginBooking() {
