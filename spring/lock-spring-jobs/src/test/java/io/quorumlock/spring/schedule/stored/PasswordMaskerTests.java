@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Random;
 
 import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +74,7 @@ class PasswordMaskerTests {
 
 	/** The message may be cut anywhere, and both an exception and its cause are shown. */
 	@Test
+	@OpenEnded
 	void noPartOfAPasswordIsDescribed() {
 		Random random = new Random(Cases.seed());
 		List<String> forms = List.of("redis://ann:p1anted%s@host", "https://%s@host/a", "db?password=p1anted%s&a=b",
@@ -95,6 +97,7 @@ class PasswordMaskerTests {
 	}
 
 	@Test
+	@OpenEnded
 	void savedErrorIsReadUnchanged() {
 		Random random = new Random(Cases.seed());
 		List<String> parts = List.of("://", "@", ":", "/", " ", "=", "password", "token", "\"", "'", "{", "}", "&", "a",
