@@ -82,6 +82,39 @@ class ChangedJobTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void renamedJobCopiesTheLastRunOfAFormerInstanceWithinAMinute() {
+		Instance renamed = renameAroundARun(ReportsAtARate.class, RenamedReportsAtARate.class);
+		this.deployment.runFor(minutes(1));
+		renamed.stop();
+		this.deployment.start(RenamedReportsAtARate.class, "rate=20m");
+		this.deployment.runTo("08:29");
+		assertThat(this.deployment.executions()).hasSize(2);
+	}
+
+	@Test
+	void jobWithANameCanBeRescheduledRightAfterItsRenaming() {
+		renameAroundARun(NamedReportsAtARate.class, RenamedNamedReportsAtARate.class).stop();
+		this.deployment.start(RenamedNamedReportsAtARate.class, "rate=20m");
+		this.deployment.runTo("08:29");
+		assertThat(this.deployment.executions()).hasSize(2);
+	}
+
+	/**
+	 * Starts the renamed job so shortly before a run of the former one that it has to put
+	 * off copying the last run until its next poll.
+	 */
+	private Instance renameAroundARun(Class<?> before, Class<?> after) {
+		this.deployment.takes("report", seconds(2));
+		Instance former = this.deployment.start(before);
+		this.deployment.runTo("08:09:59");
+		Instance renamed = this.deployment.start(after, "first=5s");
+		this.deployment.runTo("08:10:05");
+		former.stop();
+		assertThat(this.deployment.executions()).extracting(Execution::instance).containsExactly(former, former);
+		return renamed;
+	}
+
+	@Test
 	void jobThatIsRenamedWhileDisabledKeepsItsLastRunWithItsFormerCron() {
 		Instance former = this.deployment.start(Reports.class);
 		this.deployment.runTo("08:11");
@@ -154,6 +187,25 @@ class ChangedJobTests extends AbstractScenarioTests {
 		void write() {
 			this.work.perform("report");
 		}
+
+	}
+
+	static class RenamedReportsAtARate extends ReportsAtARate {
+
+	}
+
+	static class NamedReportsAtARate extends JobBean {
+
+		@Scheduled(initialDelayString = "${first:1s}", fixedRateString = "${rate:10m}")
+		@DistributedLock("report")
+		@JobName("reports")
+		void report() {
+			this.work.perform("report");
+		}
+
+	}
+
+	static class RenamedNamedReportsAtARate extends NamedReportsAtARate {
 
 	}
 
