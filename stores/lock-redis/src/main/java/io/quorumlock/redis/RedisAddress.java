@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.StaticCredentialsProvider;
+import io.quorumlock.node.connection.UriAuthority;
 
 /**
  * The address of a Redis server that keeps locks, with the credentials and certificates
@@ -48,7 +49,13 @@ public record RedisAddress(String name, List<RedisURI> uris, SslOptions sslOptio
 	 */
 	public static RedisAddress of(String uri) {
 		RedisURI parsed = RedisURI.create(uri);
-		String credentials = URI.create(uri).getRawUserInfo();
+		UriAuthority authority = UriAuthority.of(URI.create(uri));
+		if (authority != null && authority.hasUnderscore() && parsed.getHost() != null) {
+			// Lettuce takes the port for a part of such a host
+			parsed.setHost(authority.host());
+			parsed.setPort((authority.port() > 0) ? authority.port() : RedisURI.DEFAULT_REDIS_PORT);
+		}
+		String credentials = (authority != null) ? authority.rawUserInfo() : null;
 		if (credentials != null && credentials.matches("(?i)[^:]*%3A.*")) {
 			// Lettuce decodes the credentials before it splits them, and so would mistake
 			// an encoded colon for the separator

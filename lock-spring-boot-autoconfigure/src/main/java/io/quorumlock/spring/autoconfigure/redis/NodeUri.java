@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import io.quorumlock.node.connection.UriAuthority;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
@@ -117,18 +118,20 @@ final class NodeUri {
 			throw refused("the scheme must be 'redis' or 'rediss'", EXAMPLE + ". These entries are known: "
 					+ StoreTypes.load(ClassUtils.getDefaultClassLoader()).examples());
 		}
-		if (uri.getHost() == null) {
-			throw refused("it has no valid host", EXAMPLE + ". Host names must not contain underscores");
+		UriAuthority authority = UriAuthority.of(uri);
+		if (authority == null) {
+			throw refused("it has no valid host", EXAMPLE);
 		}
 		if (uri.getFragment() != null) {
 			throw refused("it must not have a fragment", EXAMPLE);
 		}
-		int port = (uri.getPort() >= 0) ? uri.getPort() : Node.DEFAULT_PORT;
+		int port = (authority.port() >= 0) ? authority.port() : Node.DEFAULT_PORT;
 		if (port == 0 || port > LARGEST_PORT) {
 			throw refused("the port must be between 1 and 65535", EXAMPLE);
 		}
-		String[] credentials = credentials(uri.getRawUserInfo());
-		return new Node(uri.getHost(), port, database(uri.getPath()), credentials[0], credentials[1], sslBundle(uri));
+		String[] credentials = credentials(authority.rawUserInfo());
+		return new Node(authority.host(), port, database(uri.getPath()), credentials[0], credentials[1],
+				sslBundle(uri));
 	}
 
 	private static String adviceOnEntries() {

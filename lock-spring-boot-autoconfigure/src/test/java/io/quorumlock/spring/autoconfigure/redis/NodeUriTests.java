@@ -63,6 +63,14 @@ class NodeUriTests {
 			.satisfies((node) -> assertThat(node.host()).isEqualTo(host));
 	}
 
+	@Test
+	void hostMayHaveAnUnderscore() {
+		assertThat(parse("redis://user:p1an%40ted@stack_redis1:6380/2").getNodes())
+			.containsExactly(new LockConnectionDetails.Node("stack_redis1", 6380, 2, "user", "p1an@ted", null));
+		assertThat(parse("redis://stack_redis1").getNodes())
+			.containsExactly(LockConnectionDetails.Node.of("stack_redis1", 6379));
+	}
+
 	private static LockConnectionDetails parse(String value) {
 		return new PropertiesLockConnectionDetails(List.of(value), new NodeDefaults(
 				Binder.get(new MockEnvironment()).bindOrCreate("lock", RedisLockProperties.class), null));

@@ -140,6 +140,10 @@ final class ConnectionFailure {
 		if (cause instanceof SslHandshakeTimeoutException) {
 			return NodeProblem.silent(SILENT);
 		}
+		if (cause instanceof SSLException && message.startsWith("Illegal given domain name")) {
+			return new NodeProblem(Kind.TLS, "Java cannot verify a certificate for a host name with an underscore; "
+					+ "give the server another name, such as a network alias, and put that name into its certificate");
+		}
 		if (cause instanceof SSLException) {
 			return new NodeProblem(Kind.TLS,
 					"TLS handshake failed; the server's certificate must be trusted and must name its host");
