@@ -1,5 +1,7 @@
 package io.quorumlock.redis.client;
 
+import java.net.InetAddress;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import io.lettuce.core.metrics.CommandLatencyRecorder;
@@ -15,6 +17,7 @@ import io.netty.util.concurrent.EventExecutorGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
@@ -39,8 +42,15 @@ final class LockEventLoop implements AutoCloseable {
 
 	private volatile @Nullable Thread thread;
 
-	/** Creates an event loop. Its thread starts with the first task. */
 	LockEventLoop() {
+		this(InetAddress::getByName, RedisNodeSettings.defaults().handshakeTimeout());
+	}
+
+	/**
+	 * Creates an event loop. Its thread starts with the first task.
+	 * @param lookupTimeout how long an attempt to connect waits for the address of a host
+	 */
+	LockEventLoop(HostResolver.Lookup lookup, Duration lookupTimeout) {
 		ThreadFactoryProvider threads = (pool) -> this::newThread;
 		this.group = new DefaultEventLoopGroupProvider(1, threads).allocate(Transports.eventLoopGroupClass());
 		EventLoop loop = this.group.next();
@@ -49,6 +59,7 @@ final class LockEventLoop implements AutoCloseable {
 			.eventLoopGroupProvider(new SharedLoop(this.group))
 			.eventExecutorGroup(this.group)
 			.timer(new LoopTimer(loop))
+			.addressResolverGroup(new HostResolver(lookup, lookupTimeout, this.timers))
 			.commandLatencyRecorder(CommandLatencyRecorder.disabled())
 			// The OpenTelemetry agent has set a tracer, which would trace every renewal
 			.tracing(Tracing.disabled())

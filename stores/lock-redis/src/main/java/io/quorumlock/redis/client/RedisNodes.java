@@ -1,17 +1,22 @@
 package io.quorumlock.redis.client;
 
+import java.net.InetAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandInterruptedException;
 import io.lettuce.core.RedisException;
+import io.lettuce.core.RedisURI;
 import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.connection.AddressCacheCheck;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.redis.RedisAddress;
@@ -34,7 +39,7 @@ public final class RedisNodes implements AutoCloseable {
 
 	private static final long SHUTDOWN_MILLIS = 100;
 
-	private final LockEventLoop loop = new LockEventLoop();
+	private final LockEventLoop loop;
 
 	private final List<RedisClient> clients = new ArrayList<>();
 
@@ -46,7 +51,8 @@ public final class RedisNodes implements AutoCloseable {
 
 	private final NodeSetGuard guard;
 
-	private RedisNodes(NodeSetGuardSettings guard) {
+	private RedisNodes(NodeSetGuardSettings guard, LockEventLoop loop) {
+		this.loop = loop;
 		this.guard = new NodeSetGuard(guard, timers());
 	}
 
@@ -62,7 +68,9 @@ public final class RedisNodes implements AutoCloseable {
 	/** Connects in the same way, and translates every address if a mapping is given. */
 	public static RedisNodes connect(List<RedisAddress> addresses, RedisNodeSettings settings,
 			NodeSetGuardSettings guard, @Nullable Mapping mapping) {
-		RedisNodes result = new RedisNodes(guard);
+		AddressCacheCheck.checkThisJvm(hosts(addresses));
+		RedisNodes result = new RedisNodes(guard,
+				new LockEventLoop(InetAddress::getByName, settings.handshakeTimeout()));
 		try {
 			ServerIdentityTracker servers = new ServerIdentityTracker(result.guard);
 			addresses.forEach((address) -> result.add(address, settings, servers, mapping));
@@ -73,6 +81,15 @@ public final class RedisNodes implements AutoCloseable {
 			result.close();
 			throw ex;
 		}
+	}
+
+	private static List<String> hosts(List<RedisAddress> addresses) {
+		return addresses.stream()
+			.flatMap((address) -> address.uris().stream())
+			.flatMap((uri) -> Stream.concat(Stream.of(uri), uri.getSentinels().stream()))
+			.map(RedisURI::getHost)
+			.filter(Objects::nonNull)
+			.toList();
 	}
 
 	private void add(RedisAddress address, RedisNodeSettings settings, ServerIdentityTracker servers,
