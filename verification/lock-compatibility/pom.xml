@@ -343,6 +343,19 @@
 							</oldVersion>
 						</configuration>
 					</execution>
+					<execution>
+						<id>compare-with-1.0-rc3</id>
+						<goals>
+							<goal>cmp</goal>
+						</goals>
+						<configuration>
+							<oldVersion>
+								<file>
+									<path>${project.basedir}/src/offered/signatures-1.0-rc3.jar</path>
+								</file>
+							</oldVersion>
+						</configuration>
+					</execution>
 				</executions>
 			</plugin>
 		</plugins>

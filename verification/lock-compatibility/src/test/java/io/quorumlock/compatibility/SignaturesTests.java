@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class SignaturesTests {
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.2", "0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2" })
+	@ValueSource(strings = { "0.2", "0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2", "1.0-rc3" })
 	void whatWasReleasedIsStillOffered(String release) throws IOException {
 		Offered offered = Offered.read();
 		try (JarFile jar = new JarFile(Offered.signatures(release).toFile())) {
