@@ -136,6 +136,9 @@ class CounterApplication {
 					else if (words[0].equals("begin-sweep")) {
 						Bookmarks.beginSweep(words[1]);
 					}
+					else if (words[0].equals("use-portable-fence")) {
+						PortableFenceState.use(words[1], words[2]);
+					}
 					else if (words[0].equals("step-down")) {
 						answer = context.getBean(CounterApplication.class).stepDown();
 					}

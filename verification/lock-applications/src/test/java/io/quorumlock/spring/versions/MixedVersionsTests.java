@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -79,19 +80,19 @@ class MixedVersionsTests {
 	}
 
 	static List<Arguments> pairs() {
-		return pairsOf("0.2", "0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2");
+		return pairsOf("0.2", "0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2", "1.0-rc3");
 	}
 
 	static List<Arguments> pairsWithItems() {
-		return pairsOf("0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2");
+		return pairsOf("0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2", "1.0-rc3");
 	}
 
 	static List<Arguments> pairsWithReaders() {
-		return pairsOf("0.5", "1.0-rc1", "1.0-rc2");
+		return pairsOf("0.5", "1.0-rc1", "1.0-rc2", "1.0-rc3");
 	}
 
 	static List<Arguments> pairsWithMailboxAndJobsInCode() {
-		return pairsOf("1.0-rc2");
+		return pairsOf("1.0-rc2", "1.0-rc3");
 	}
 
 	private static List<Arguments> pairsOf(String... versions) {
@@ -103,7 +104,7 @@ class MixedVersionsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.1", "0.2", "0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2" })
+	@ValueSource(strings = { "0.1", "0.2", "0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2", "1.0-rc3" })
 	void releasedCanLoadNoClassOfThePresentLibrary(String release) throws Exception {
 		Stream<Path> sources = Stream.of(jvmOf(release).ask("code-sources").split(" "))
 			.map((url) -> Path.of(URI.create(url.replaceAll("^jar:|!?/" + CounterApplication.PACKAGE + "$", ""))));
@@ -199,7 +200,8 @@ class MixedVersionsTests {
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, MONGODB", "0.4, ETCD", "0.5, REDIS", "0.5, POSTGRESQL",
 			"0.5, MONGODB", "0.5, ETCD", "1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc1, MONGODB", "1.0-rc1, ETCD",
-			"1.0-rc2, REDIS", "1.0-rc2, POSTGRESQL", "1.0-rc2, MONGODB", "1.0-rc2, ETCD" })
+			"1.0-rc2, REDIS", "1.0-rc2, POSTGRESQL", "1.0-rc2, MONGODB", "1.0-rc2, ETCD", "1.0-rc3, REDIS",
+			"1.0-rc3, POSTGRESQL", "1.0-rc3, MONGODB", "1.0-rc3, ETCD", "1.0-rc3, PORTABLE" })
 	void releasedRepeatsOnlyTheStepThatFailedBeforeTheRollback(String release, Product product) throws Exception {
 		use(release, product, "steps");
 		useReleasedEarlier();
@@ -245,7 +247,7 @@ class MixedVersionsTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "0.5, REDIS", "0.5, POSTGRESQL", "1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc2, REDIS",
-			"1.0-rc2, POSTGRESQL" })
+			"1.0-rc2, POSTGRESQL", "1.0-rc3, REDIS", "1.0-rc3, POSTGRESQL" })
 	void releasedAndPresentAnswerTheSameRollCall(String release, Product product) throws Exception {
 		CounterInstance former = jvmOf(release);
 		try (Store store = Store.startFlaggable(product)) {
@@ -273,7 +275,7 @@ class MixedVersionsTests {
 	/** The restart guard is an hour, so a quarantine would outlast the test. */
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.5, REDIS", "0.5, POSTGRESQL", "1.0-rc1, REDIS",
-			"1.0-rc1, POSTGRESQL", "1.0-rc2, REDIS", "1.0-rc2, POSTGRESQL" })
+			"1.0-rc1, POSTGRESQL", "1.0-rc2, REDIS", "1.0-rc2, POSTGRESQL", "1.0-rc3, REDIS", "1.0-rc3, POSTGRESQL" })
 	void updateOfAFlaggedStoreCausesNoQuarantine(String release, Product product) throws Exception {
 		CounterInstance former = jvmOf(release);
 		try (Store store = Store.startFlaggable(product)) {
@@ -330,7 +332,7 @@ class MixedVersionsTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0.2, POSTGRESQL", "0.3, POSTGRESQL", "0.2, REDIS", "0.3, REDIS", "0.4, REDIS", "0.5, REDIS",
-			"1.0-rc1, REDIS", "1.0-rc2, REDIS" })
+			"1.0-rc1, REDIS", "1.0-rc2, REDIS", "1.0-rc3, REDIS" })
 	void arrayIsOneKeyAndStillExcludesReleased(String release, Product product) throws Exception {
 		use(release, product, "arrays");
 		this.properties.add(Documents.ARGUMENT);
@@ -369,7 +371,7 @@ class MixedVersionsTests {
 
 	/** Version 1.0-rc1 does not read the mailbox, and shares its table with it. */
 	@ParameterizedTest
-	@EnumSource(Product.class)
+	@EnumSource(mode = Mode.EXCLUDE, names = "PORTABLE")
 	void commandForAReleasedLeaderArrivesOrIsRefused(Product product) throws Exception {
 		use("1.0-rc1", product, "command");
 		start(this.released);

@@ -41,6 +41,14 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 				PostgresDatabase database = PostgresDatabase.create();
 				yield database(product, database.url(), database::close);
 			}
+			case PORTABLE -> {
+				PostgresDatabase database = PostgresDatabase.create();
+				// An argument cannot contain a space
+				yield new Store(product, database.url(),
+						List.of("--lock.nodes=portable-jdbc", "--spring.datasource.url=" + database.url(),
+								"--lock.portable-jdbc.incarnation-query=select(1)"),
+						database::close);
+			}
 			case H2 -> h2();
 			case MARIADB -> shared(product, SharedDatabases.mariaDb());
 			case MYSQL -> shared(product, SharedDatabases.mySql());
@@ -70,7 +78,7 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 		return redis(redis);
 	}
 
-	private static Store redis(RedisQuorum redis) {
+	static Store redis(RedisQuorum redis) {
 		return new Store(Product.REDIS, redis.uris().get(0), List.of("--lock.nodes=" + redis.nodes()), redis::close);
 	}
 
@@ -150,7 +158,7 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 	enum Product {
 
 		REDIS("Redis", null), POSTGRESQL("PostgreSQL", "postgresql"), H2("H2", "h2"), MARIADB("MariaDB", "mysql"),
-		MYSQL("MySQL", "mysql"), MONGODB("MongoDB", null), ETCD("etcd", null);
+		MYSQL("MySQL", "mysql"), MONGODB("MongoDB", null), ETCD("etcd", null), PORTABLE("Portable", null);
 
 		private final String title;
 
@@ -166,6 +174,7 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 				// Version 0.2 needs a function that MySQL 9.6 no longer has
 				case MYSQL -> !release.equals("0.2");
 				case MONGODB, ETCD -> !List.of("0.2", "0.3").contains(release);
+				case PORTABLE -> !List.of("0.2", "0.3", "0.4", "0.5", "1.0-rc1", "1.0-rc2").contains(release);
 				default -> true;
 			};
 		}
@@ -188,7 +197,7 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 
 		/** Returns whether instances reach each other without the mailbox. */
 		boolean hasMessages() {
-			return this == POSTGRESQL || this.dialect == null;
+			return this == POSTGRESQL || (this.dialect == null && this != PORTABLE);
 		}
 
 		boolean hasRollCall() {
@@ -197,7 +206,7 @@ record Store(Product product, String url, List<String> settings, Runnable stop) 
 
 		/**
 		 * Returns what the names of its SQL scripts end with, or {@code null} if it has
-		 * none.
+		 * no dialect.
 		 */
 		String dialect() {
 			return this.dialect;

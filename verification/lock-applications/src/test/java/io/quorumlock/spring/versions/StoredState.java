@@ -76,12 +76,18 @@ final class StoredState {
 			case REDIS -> recordKeys(store);
 			case MONGODB -> MongoState.record(store);
 			case ETCD -> new EtcdState(store).record();
+			case PORTABLE -> script(scripts(store, release), jar) + PortableState.record(store);
 			default -> script(scripts(store, release), jar) + recordRows(store, release);
 		};
+		return dated(state);
+	}
+
+	/** Puts the present time before a state. */
+	static String dated(String state) {
 		return BEGINNING + micros() + "\n" + state;
 	}
 
-	private static String recordKeys(Store store) {
+	static String recordKeys(Store store) {
 		StringBuilder commands = new StringBuilder();
 		onRedis(store, (redis) -> {
 			for (String key : new TreeSet<>(redis.keys("*"))) {
@@ -127,7 +133,7 @@ final class StoredState {
 		return ids;
 	}
 
-	private static String script(List<String> names, Path version) throws IOException {
+	static String script(List<String> names, Path version) throws IOException {
 		try (ZipFile jar = new ZipFile(version.toFile())) {
 			StringBuilder script = new StringBuilder();
 			for (String name : names) {
@@ -143,6 +149,9 @@ final class StoredState {
 	 * a release. Only SQL databases have them.
 	 */
 	static List<String> scripts(Store store, String release) {
+		if (store.product() == Product.PORTABLE) {
+			return List.of("io/quorumlock/portable/table-postgresql.sql");
+		}
 		if (store.product().dialect() == null) {
 			return List.of();
 		}
@@ -210,18 +219,27 @@ final class StoredState {
 	 * Loads into an empty store what {@link #record} has returned.
 	 */
 	static void load(Store store, String recorded) throws SQLException {
-		long recordedAt = Long.parseLong(recorded.substring(BEGINNING.length(), recorded.indexOf('\n')));
-		long passed = micros() - recordedAt - TimeUnit.MICROSECONDS.convert(AGE);
-		String state = TIME.matcher(recorded.substring(recorded.indexOf('\n') + 1)).replaceAll((time) -> {
-			boolean isMicros = time.group(1) != null;
-			return Long.toString(Long.parseLong(time.group()) + (isMicros ? passed : passed / 1000));
-		});
+		String state = movedToThePresent(recorded);
 		switch (store.product()) {
-			case REDIS -> onRedis(store, (redis) -> state.lines().forEach((line) -> loadKey(redis, line)));
+			case REDIS -> loadKeys(store, state);
 			case MONGODB -> MongoState.load(store, state);
 			case ETCD -> new EtcdState(store).load(state);
 			default -> loadRows(store, state);
 		}
+	}
+
+	/** Returns the state of a {@link #dated} record, with all its times moved along. */
+	static String movedToThePresent(String recorded) {
+		long recordedAt = Long.parseLong(recorded.substring(BEGINNING.length(), recorded.indexOf('\n')));
+		long passed = micros() - recordedAt - TimeUnit.MICROSECONDS.convert(AGE);
+		return TIME.matcher(recorded.substring(recorded.indexOf('\n') + 1)).replaceAll((time) -> {
+			boolean isMicros = time.group(1) != null;
+			return Long.toString(Long.parseLong(time.group()) + (isMicros ? passed : passed / 1000));
+		});
+	}
+
+	static void loadKeys(Store store, String state) {
+		onRedis(store, (redis) -> state.lines().forEach((line) -> loadKey(redis, line)));
 	}
 
 	/** Removes the entries of the roll call of version 0.4, as if they had expired. */
@@ -275,7 +293,7 @@ final class StoredState {
 		}
 	}
 
-	private static void onRedis(Store store, Consumer<RedisCommands<String, String>> commands) {
+	static void onRedis(Store store, Consumer<RedisCommands<String, String>> commands) {
 		try (RedisClient client = RedisClient.create(store.url())) {
 			commands.accept(client.connect().sync());
 		}

@@ -1,10 +1,16 @@
 package io.quorumlock.spring.versions;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.util.List;
 
 import io.quorumlock.spring.versions.Store.Product;
+import io.quorumlock.testkit.PortableDatabase;
+import io.quorumlock.testkit.PortableEngine;
 import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -22,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @RealTime
 class StoredStateRecorder {
 
-	private static final String RELEASE = "1.0-rc2";
+	private static final String RELEASE = "1.0-rc3";
 
 	@ParameterizedTest
 	@EnumSource
@@ -56,10 +62,48 @@ class StoredStateRecorder {
 			if (product.dialect() != null) {
 				abandonASweep(store, folder);
 			}
-			Path file = Path.of("src/test/resources", StoredState.resource(RELEASE, product));
-			Files.createDirectories(file.getParent());
-			Files.writeString(file, StoredState.record(store, RELEASE, ReleasedJars.jar(RELEASE)));
+			write(StoredState.resource(RELEASE, product),
+					StoredState.record(store, RELEASE, ReleasedJars.jar(RELEASE)));
 		}
+	}
+
+	@Test
+	void recordQuorum(@TempDir Path folder) throws Exception {
+		try (QuorumState quorum = new QuorumState();
+				CounterInstance release = CounterInstance.released(RELEASE, folder.resolve("number"),
+						CounterApplication.Job.RUN::equals)) {
+			String start = "start " + String.join(" ",
+					quorum.store().arguments("--lock.namespace=shop", "--lock.instance-id=released"));
+			// The second deployment finds other incarnations, and replaces the first mark
+			for (int generation = 1; generation <= 2; generation++) {
+				quorum.numberIncarnationsFrom(10 * generation);
+				release.run(start);
+				quorum.awaitMark(generation);
+				release.run((generation == 1) ? "stop" : "keep");
+			}
+			release.kill();
+			write(QuorumState.resource(RELEASE), quorum.record());
+		}
+	}
+
+	@Test
+	void recordPortableFence(@TempDir Path folder) throws Exception {
+		try (PortableDatabase derby = PortableEngine.DERBY.create();
+				Connection connection = derby.connect();
+				CounterInstance release = CounterInstance.released(RELEASE, folder.resolve("number"),
+						(line) -> false)) {
+			release.run("use-portable-fence %s;user=%s;password=%s %s".formatted(derby.url(), derby.user(),
+					derby.password(), derby.tablePrefix()));
+			write(PortableFenceState.resource(RELEASE),
+					StoredState.script(List.of(PortableFenceState.SCRIPT), ReleasedJars.jar(RELEASE))
+							+ String.join("", new PortableFenceState(connection, derby.tablePrefix()).rows()));
+		}
+	}
+
+	private static void write(String resource, String state) throws IOException {
+		Path file = Path.of("src/test/resources", resource);
+		Files.createDirectories(file.getParent());
+		Files.writeString(file, state);
 	}
 
 	/** No application runs meanwhile, because it would complete the sweep. */

@@ -24,6 +24,7 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Mailbox;
 import io.quorumlock.node.Operation;
+import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
@@ -31,6 +32,8 @@ import io.quorumlock.spring.schedule.stored.JobStatus;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.versions.Store.Product;
 import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.PortableDatabase;
+import io.quorumlock.testkit.PortableEngine;
 import io.quorumlock.testkit.junit.Installed;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -82,7 +85,7 @@ class StoredStateTests {
 	@ParameterizedTest
 	@CsvSource({ "0.4, REDIS", "0.4, POSTGRESQL", "0.4, H2", "0.5, REDIS", "0.5, POSTGRESQL", "0.5, H2",
 			"1.0-rc1, REDIS", "1.0-rc1, POSTGRESQL", "1.0-rc1, H2", "1.0-rc2, REDIS", "1.0-rc2, POSTGRESQL",
-			"1.0-rc2, H2" })
+			"1.0-rc2, H2", "1.0-rc3, REDIS", "1.0-rc3, POSTGRESQL", "1.0-rc3, H2", "1.0-rc3, PORTABLE" })
 	void schedulesRoundsAndTheRollCallAreKnownToo(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);
@@ -123,7 +126,8 @@ class StoredStateTests {
 	@ParameterizedTest
 	@CsvSource({ "0.4, MARIADB", "0.4, MYSQL", "0.4, MONGODB", "0.4, ETCD", "0.5, MARIADB", "0.5, MYSQL",
 			"0.5, MONGODB", "0.5, ETCD", "1.0-rc1, MARIADB", "1.0-rc1, MYSQL", "1.0-rc1, MONGODB", "1.0-rc1, ETCD",
-			"1.0-rc2, MARIADB", "1.0-rc2, MYSQL", "1.0-rc2, MONGODB", "1.0-rc2, ETCD" })
+			"1.0-rc2, MARIADB", "1.0-rc2, MYSQL", "1.0-rc2, MONGODB", "1.0-rc2, ETCD", "1.0-rc3, MARIADB",
+			"1.0-rc3, MYSQL", "1.0-rc3, MONGODB", "1.0-rc3, ETCD" })
 	@Installed({ "mariadbd", "mysqld", "mongod", "etcd" })
 	@Tag("slow")
 	void schedulesAndRoundsOnAnInstalledServerAreKnownToo(String release, Product product) throws Exception {
@@ -131,7 +135,7 @@ class StoredStateTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.5", "1.0-rc1", "1.0-rc2" })
+	@ValueSource(strings = { "0.5", "1.0-rc1", "1.0-rc2", "1.0-rc3" })
 	void loggedCopyOfTheValuesIsEnough(String release) throws Exception {
 		try (Store store = Store.start(Product.POSTGRESQL, 1)) {
 			load(store, release);
@@ -147,7 +151,7 @@ class StoredStateTests {
 
 	/** Without its lease of etcd, the lock would outlast the test. */
 	@ParameterizedTest
-	@ValueSource(strings = { "0.5", "1.0-rc1", "1.0-rc2" })
+	@ValueSource(strings = { "0.5", "1.0-rc1", "1.0-rc2", "1.0-rc3" })
 	@Installed("etcd")
 	@Tag("slow")
 	void locksEndWithTheLeaseOfEtcd(String release) throws Exception {
@@ -164,7 +168,8 @@ class StoredStateTests {
 
 	/** The release has ended in the middle of a sweep through the fence table. */
 	@ParameterizedTest
-	@CsvSource({ "1.0-rc1, POSTGRESQL", "1.0-rc1, H2", "1.0-rc2, POSTGRESQL", "1.0-rc2, H2" })
+	@CsvSource({ "1.0-rc1, POSTGRESQL", "1.0-rc1, H2", "1.0-rc2, POSTGRESQL", "1.0-rc2, H2", "1.0-rc3, POSTGRESQL",
+			"1.0-rc3, H2" })
 	void sweepGoesOnWhereTheReleaseHasStopped(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1); Connection connection = DriverManager.getConnection(store.url())) {
 			load(store, release);
@@ -183,7 +188,8 @@ class StoredStateTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1.0-rc1, MARIADB", "1.0-rc1, MYSQL", "1.0-rc2, MARIADB", "1.0-rc2, MYSQL" })
+	@CsvSource({ "1.0-rc1, MARIADB", "1.0-rc1, MYSQL", "1.0-rc2, MARIADB", "1.0-rc2, MYSQL", "1.0-rc3, MARIADB",
+			"1.0-rc3, MYSQL" })
 	@Installed({ "mariadbd", "mysqld" })
 	@Tag("slow")
 	void sweepOnAnInstalledServerGoesOnWhereTheReleaseHasStopped(String release, Product product) throws Exception {
@@ -191,7 +197,7 @@ class StoredStateTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource("1.0-rc2, H2")
+	@CsvSource({ "1.0-rc2, H2", "1.0-rc3, H2" })
 	void mailOfTheReleaseIsRead(String release, Product product) throws Exception {
 		try (Store store = Store.start(product, 1)) {
 			load(store, release);
@@ -212,11 +218,41 @@ class StoredStateTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "1.0-rc2, MARIADB", "1.0-rc2, MYSQL" })
+	@CsvSource({ "1.0-rc2, MARIADB", "1.0-rc2, MYSQL", "1.0-rc3, MARIADB", "1.0-rc3, MYSQL" })
 	@Installed({ "mariadbd", "mysqld" })
 	@Tag("slow")
 	void mailOfTheReleaseOnAnInstalledServerIsRead(String release, Product product) throws Exception {
 		mailOfTheReleaseIsRead(release, product);
+	}
+
+	/** A mark that is not understood would be replaced by one of the first generation. */
+	@ParameterizedTest
+	@ValueSource(strings = "1.0-rc3")
+	void quorumThatTheReleaseLeftInSyncKeepsItsMark(String release) throws Exception {
+		try (QuorumState quorum = new QuorumState()) {
+			quorum.load(read(QuorumState.resource(release)));
+			List<String> marks = quorum.marks();
+			try (ConfigurableApplicationContext context = start(quorum.store())) {
+				QuorumState.awaitSync(context.getBean(QuorumLockManager.class));
+				assertThat(quorum.marks()).isEqualTo(marks).allMatch((mark) -> mark.startsWith("1 2 2 set "));
+				assertLocksAndSavedRuns(context);
+			}
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = "1.0-rc3")
+	void portableFenceKnowsTheRowsOfTheRelease(String release) throws Exception {
+		String recorded = read(PortableFenceState.resource(release));
+		assertThat(recorded).as("a script that has run must not change").contains(read(PortableFenceState.SCRIPT));
+		try (PortableDatabase derby = PortableEngine.DERBY.create(); Connection connection = derby.connect()) {
+			PortableFenceState fence = new PortableFenceState(connection, derby.tablePrefix());
+			fence.load(recorded);
+			assertThat(fence.enter(PortableFenceState.TOKEN - 1)).isEqualTo(Fence.Outcome.REFUSED);
+			assertThat(fence.enter(PortableFenceState.TOKEN + 1)).isEqualTo(Fence.Outcome.ENTERED);
+			fence.sweep();
+			assertThat(fence.rows()).as("the row of the lock, and that of the cleanup").hasSize(2);
+		}
 	}
 
 	private static ConfigurableApplicationContext start(Store store) {

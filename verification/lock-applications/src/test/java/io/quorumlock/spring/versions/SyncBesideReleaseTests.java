@@ -8,37 +8,37 @@ import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.spring.actuate.NodeSyncDescriptor;
-import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Version 1.0-rc2 runs beside the copying of the saved state, and reads the copies. */
+/** A release runs beside the copying of the saved state, and reads the copies. */
 @RealTime
 class SyncBesideReleaseTests {
 
-	@Test
-	void stateOfTheReleaseSurvivesTheLossOfEachNode(@TempDir Path folder) throws Exception {
+	@ParameterizedTest
+	@ValueSource(strings = { "1.0-rc2", "1.0-rc3" })
+	void stateOfTheReleaseSurvivesTheLossOfEachNode(String version, @TempDir Path folder) throws Exception {
 		AtomicLong runs = new AtomicLong();
 		try (RedisQuorum redis = RedisQuorum.start(3);
-				CounterInstance release = CounterInstance.released("1.0-rc2", folder.resolve("number"),
+				CounterInstance release = CounterInstance.released(version, folder.resolve("number"),
 						(line) -> CounterApplication.Job.RUN.equals(line) && runs.incrementAndGet() > 0)) {
 			release.run("start " + String.join(" ", arguments(redis, "first")));
 			release.run("catalog pause");
 			release.run("keep");
 			try (ConfigurableApplicationContext context = CounterApplication.start(arguments(redis, "present"))) {
 				QuorumLockManager locks = context.getBean(QuorumLockManager.class);
-				awaitSync(locks);
+				QuorumState.awaitSync(locks);
 				for (RedisServer server : redis.servers()) {
 					server.restart();
-					awaitSync(locks);
+					QuorumState.awaitSync(locks);
 					release.run("take");
 				}
 				try (Lease lease = locks.acquire(LeaseRequest.of(CounterApplication.RELEASED))) {
@@ -46,7 +46,7 @@ class SyncBesideReleaseTests {
 				}
 			}
 			release.kill();
-			try (CounterInstance rolledBack = CounterInstance.released("1.0-rc2", folder.resolve("number"),
+			try (CounterInstance rolledBack = CounterInstance.released(version, folder.resolve("number"),
 					(line) -> false)) {
 				rolledBack.run("start " + String.join(" ", arguments(redis, "rolled-back")));
 				rolledBack.awaitPauseOf("first");
@@ -54,13 +54,6 @@ class SyncBesideReleaseTests {
 			assertThat(runs).hasValue(1);
 			assertThat(redis.server(0).execute("HEXISTS lock:{0}:v1 sync:shop")).isEqualTo(":1");
 		}
-	}
-
-	private static void awaitSync(QuorumLockManager locks) {
-		Await.sparinglyUntil("all nodes are in sync",
-				() -> NodeSyncDescriptor.of(locks.health().toCompletableFuture().join(),
-						locks.engine().monitor().syncStatus()),
-				(nodes) -> nodes.values().stream().filter(NodeSyncDescriptor::inSync).count() == 3);
 	}
 
 	/** Without a restart guard, an emptied node need not wait for the long leases. */
