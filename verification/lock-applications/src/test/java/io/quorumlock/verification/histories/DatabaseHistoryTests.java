@@ -12,19 +12,19 @@ class DatabaseHistoryTests {
 
 	@Test
 	void historiesOnPostgresAreSafeAndServeNoWorseThanTheLastRelease() throws InterruptedException {
-		Search.run(6, StoreKind.POSTGRESQL);
+		Search.run(7, StoreKind.POSTGRESQL);
 	}
 
 	@Test
 	@Installed("mariadbd")
 	void historiesOnMariaDbAreSafeAndServeNoWorseThanTheLastRelease() throws InterruptedException {
-		Search.run(5, StoreKind.MARIADB);
+		Search.run(6, StoreKind.MARIADB);
 	}
 
 	@Test
 	@Installed("mysqld")
 	void historiesOnMySqlAreSafeAndServeNoWorseThanTheLastRelease() throws InterruptedException {
-		Search.run(4, StoreKind.MYSQL);
+		Search.run(5, StoreKind.MYSQL);
 	}
 
 }

@@ -23,7 +23,7 @@ import io.quorumlock.verification.histories.FleetStore.Connections;
 @RealTime
 final class FleetRun {
 
-	private static final String LAST_RELEASE = "1.0-rc2";
+	private static final String LAST_RELEASE = "1.0-rc3";
 
 	private static final int JVMS = 4;
 

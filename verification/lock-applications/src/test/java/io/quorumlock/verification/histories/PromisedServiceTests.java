@@ -38,7 +38,7 @@ class PromisedServiceTests {
 			"POSTGRESQL, FAILOVER" })
 	void locksAreBackSoonAfterALoss(StoreKind store, Action loss) throws InterruptedException {
 		Plan plan = Plan.of(store, FixedPlans.THREE_INSTANCES + loss + ", HEAL, WAIT 15000");
-		Judge.requireNoWorseWithoutAllowance("loss-" + store + "-" + loss, plan, "1.0-rc2");
+		Judge.requireNoWorseWithoutAllowance("loss-" + store + "-" + loss, plan, "1.0-rc3");
 	}
 
 	@Test
@@ -49,7 +49,7 @@ class PromisedServiceTests {
 
 	@ParameterizedTest
 	@CsvSource({ "REDIS, 0.4", "REDIS, 0.5", "REDIS, 1.0-rc1", "POSTGRESQL, 0.4", "POSTGRESQL, 0.5",
-			"POSTGRESQL, 1.0-rc1", "REDIS, 1.0-rc2", "POSTGRESQL, 1.0-rc2" })
+			"POSTGRESQL, 1.0-rc1", "REDIS, 1.0-rc2", "POSTGRESQL, 1.0-rc2", "REDIS, 1.0-rc3", "POSTGRESQL, 1.0-rc3" })
 	void rollingUpdateCausesNoQuarantine(StoreKind store, String release) throws InterruptedException {
 		// The even seats have the earlier version
 		Plan plan = Plan.of(store, "START 0, START 2, MEASURE, WAIT 3000, START 1, WAIT 2000, STOP 0, "

@@ -13,13 +13,13 @@ class RecordHistoryTests {
 	@Test
 	@Installed("mongod")
 	void historiesOnMongoDbAreSafeAndServeNoWorseThanTheLastRelease() throws InterruptedException {
-		Search.run(5, StoreKind.MONGODB);
+		Search.run(6, StoreKind.MONGODB);
 	}
 
 	@Test
 	@Installed("etcd")
 	void historiesOnEtcdAreSafeAndServeNoWorseThanTheLastRelease() throws InterruptedException {
-		Search.run(5, StoreKind.ETCD);
+		Search.run(6, StoreKind.ETCD);
 	}
 
 }

@@ -57,7 +57,7 @@ class RecoveryTimeTests {
 	/** The versions from 0.5 on answer the same roll call, and have the same flag. */
 	@ParameterizedTest
 	@CsvSource({ "REDIS, 0.5", "REDIS, 1.0-rc1", "POSTGRESQL, 0.5", "POSTGRESQL, 1.0-rc1", "REDIS, 1.0-rc2",
-			"POSTGRESQL, 1.0-rc2" })
+			"POSTGRESQL, 1.0-rc2", "REDIS, 1.0-rc3", "POSTGRESQL, 1.0-rc3" })
 	void instanceWithTheSameRollCallRunsBeside(StoreKind store, String release) throws InterruptedException {
 		requireSafe(store, "beside", String.join("+", release, Run.PRESENT, Run.PRESENT),
 				FixedPlans.THREE_INSTANCES + "CRASH" + QUICK);

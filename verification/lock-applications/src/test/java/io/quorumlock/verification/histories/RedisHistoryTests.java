@@ -11,7 +11,7 @@ class RedisHistoryTests {
 
 	@Test
 	void historiesAreSafeAndServeNoWorseThanTheLastRelease() throws InterruptedException {
-		Search.run(18, StoreKind.REDIS, StoreKind.THREE_REDIS, StoreKind.SENTINEL, StoreKind.FIVE_REDIS);
+		Search.run(22, StoreKind.REDIS, StoreKind.THREE_REDIS, StoreKind.SENTINEL, StoreKind.FIVE_REDIS);
 	}
 
 }

@@ -31,7 +31,8 @@ final class Search {
 					.map((name) -> StoreKind.valueOf(name.toUpperCase(Locale.ROOT).replace('-', '_')))
 					.toList();
 		List<String> mixes = List.of(System
-			.getProperty("versions", "present,present+1.0-rc2,present+1.0-rc1,present+0.5,present+0.4,present+0.3")
+			.getProperty("versions",
+					"present,present+1.0-rc3,present+1.0-rc2,present+1.0-rc1,present+0.5,present+0.4,present+0.3")
 			.split(",", -1));
 		int count = Integer.getInteger("service-histories", Cases.count(1, usualCount));
 		List<Callable<String>> histories = new ArrayList<>();
@@ -71,7 +72,7 @@ final class Search {
 	/** Returns why a history failed and how to repeat it, or an empty text. */
 	private static String attempt(StoreKind store, String versions, long seed) throws InterruptedException {
 		long seconds = Long.getLong("seconds", 25);
-		String baseline = System.getProperty("baseline", "1.0-rc2");
+		String baseline = System.getProperty("baseline", "1.0-rc3");
 		Plan plan = Plan.seeded(store, seed, Duration.ofSeconds(seconds));
 		String title = store + "-" + seed;
 		try {

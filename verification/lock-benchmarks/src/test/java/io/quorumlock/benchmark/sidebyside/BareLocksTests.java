@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class BareLocksTests {
 
 	@ParameterizedTest
-	@ValueSource(strings = { "0.3", "0.5", "1.0-rc1", "1.0-rc2" })
+	@ValueSource(strings = { "0.3", "0.5", "1.0-rc1", "1.0-rc2", "1.0-rc3" })
 	void programAcquiresAndReleasesLocksWithARelease(String release) {
 		LibraryVersion version = LibraryVersion.released(release);
 		assertThat(version.classPath()).contains("quorum-lock-" + release + ".jar").doesNotContain("/lock-core");
