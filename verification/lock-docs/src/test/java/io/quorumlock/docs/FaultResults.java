@@ -12,6 +12,8 @@ final class FaultResults {
 
 	private static final String LOST = "All faults";
 
+	private static final String FIRST_LOSSES = "Lost updates (PostgreSQL, Redis and etcd)";
+
 	private static final String FAILED = "Failed calls";
 
 	private static final String DURATION = "Time until all calls had ended [s]";
@@ -21,6 +23,7 @@ final class FaultResults {
 	private static final String OVERLOADED = " (PostgreSQL, MariaDB, Redis and etcd)";
 
 	private static final List<Lock> LOCKS = List.of(
+			new Lock("Quorum Lock, 3 Redis", "**Quorum Lock**", "Three Redis nodes", true),
 			new Lock("Quorum Lock, PostgreSQL", "**Quorum Lock**", "PostgreSQL", true),
 			new Lock("Quorum Lock, 1 Redis", "**Quorum Lock**", "Redis", true),
 			new Lock("Quorum Lock, MongoDB", "**Quorum Lock**", "MongoDB", true),
@@ -54,6 +57,8 @@ final class FaultResults {
 			The last column counts the updates that were lost although the library had given no warning before the
 			write. ShedLock is meant for scheduled tasks, and reports a failed renewal only to the log. The totals
 			differ because a write that was refused is no update, and because not every scenario applies to every store.
+			Three Redis nodes have no replica that could take over, so they met eight scenarios, and we measured them
+			only with fencing. In the other rows, "Redis" is a single node.
 
 			Other locks are sometimes available again sooner. After a crash of Redis or PostgreSQL, Quorum Lock waits
 			before it grants new locks, and the other libraries do not. When a holder dies, an advisory lock is free at
@@ -92,8 +97,13 @@ final class FaultResults {
 		return results.failures() + "\n" + results.overload();
 	}
 
+	/** Returns the lost updates of a row in all scenarios, such as "0 of 75". */
+	static String lostUpdates(String row) {
+		return new FaultResults().file.table(FIRST_LOSSES).cell(row, LOST);
+	}
+
 	private String failures() {
-		Table first = this.file.table("Lost updates (PostgreSQL, Redis and etcd)");
+		Table first = this.file.table(FIRST_LOSSES);
 		Table second = this.file.table("Lost updates" + SECOND);
 		Stream<List<String>> rows = LOCKS.stream().map((lock) -> {
 			Table table = first.rowNames().contains(lock.row()) ? first : second;

@@ -49,4 +49,17 @@ class GeneratedPageTests {
 			.contains("| " + row + " | " + String.join(" | ", QuorumResults.rates(situation)) + " |");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			With fencing, this library lost %s updates on three Redis nodes | Quorum Lock, 3 Redis
+			Redisson lost %s on a single Redis                              | Redisson `RFencedLock`
+			Without fencing, on a single Redis, this library lost %s,       | Quorum Lock, 1 Redis, without fencing
+			Redisson %s,                                                    | Redisson `RLock`
+			ShedLock %s.                                                    | ShedLock, Redis
+			""")
+	void readmeHasThePublishedLostUpdates(String phrase, String row) {
+		assertThat(Page.read(Page.ROOT.resolve("README.md")).text().replace('\n', ' '))
+			.contains(phrase.formatted(FaultResults.lostUpdates(row)));
+	}
+
 }
