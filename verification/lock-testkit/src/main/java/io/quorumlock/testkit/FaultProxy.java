@@ -35,7 +35,7 @@ public final class FaultProxy implements AutoCloseable {
 	/** Wakes selectors up, which by themselves do so on whole milliseconds only. */
 	private static final ScheduledThreadPoolExecutor alarms = alarms();
 
-	private volatile int serverPort;
+	private volatile InetSocketAddress server;
 
 	private final ServerSocketChannel listener;
 
@@ -59,9 +59,9 @@ public final class FaultProxy implements AutoCloseable {
 
 	private boolean refusing;
 
-	private FaultProxy(InetAddress address, int serverPort) throws IOException {
-		this.serverPort = serverPort;
-		this.listener = ServerSocketChannel.open().bind(new InetSocketAddress(address, 0));
+	private FaultProxy(InetSocketAddress address, InetSocketAddress server) throws IOException {
+		this.server = server;
+		this.listener = ServerSocketChannel.open().bind(address);
 		this.listener.configureBlocking(false);
 		this.selector = Selector.open();
 		this.listener.register(this.selector, SelectionKey.OP_ACCEPT);
@@ -96,8 +96,19 @@ public final class FaultProxy implements AutoCloseable {
 	 * @return the proxy
 	 */
 	public static FaultProxy start(InetAddress address, int serverPort) {
+		return start(new InetSocketAddress(address, 0),
+				new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort));
+	}
+
+	/**
+	 * Starts a proxy on a certain port.
+	 * @param address the address and the port to listen on
+	 * @param server the address and the port of the server
+	 * @return the proxy
+	 */
+	public static FaultProxy start(InetSocketAddress address, InetSocketAddress server) {
 		try {
-			return new FaultProxy(address, serverPort);
+			return new FaultProxy(address, server);
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
@@ -148,7 +159,7 @@ public final class FaultProxy implements AutoCloseable {
 	 * does after a failover.
 	 */
 	public void redirect(int port) {
-		this.serverPort = port;
+		this.server = new InetSocketAddress(this.server.getAddress(), port);
 	}
 
 	/**
@@ -267,7 +278,7 @@ public final class FaultProxy implements AutoCloseable {
 				ProxyLink.reset(client);
 			}
 			else if (client != null) {
-				this.links.add(ProxyLink.open(this.selector, client, this.serverPort, this.halfOpen));
+				this.links.add(ProxyLink.open(this.selector, client, this.server, this.halfOpen));
 			}
 		}
 		catch (IOException ex) {

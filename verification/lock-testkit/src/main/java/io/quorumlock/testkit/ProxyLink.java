@@ -1,7 +1,6 @@
 package io.quorumlock.testkit;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.channels.Selector;
@@ -38,12 +37,11 @@ final class ProxyLink {
 	 * Connects to the server too, unless the connection is to stay half open.
 	 * @throws IOException if the server refuses; the client is reset then
 	 */
-	static ProxyLink open(Selector selector, SocketChannel client, int serverPort, boolean halfOpen)
+	static ProxyLink open(Selector selector, SocketChannel client, InetSocketAddress address, boolean halfOpen)
 			throws IOException {
 		try {
 			// To the loopback interface, so it takes no time, also to a paused server
-			SocketChannel server = halfOpen ? null
-					: SocketChannel.open(new InetSocketAddress(InetAddress.getLoopbackAddress(), serverPort));
+			SocketChannel server = halfOpen ? null : SocketChannel.open(address);
 			return new ProxyLink(selector, client, server);
 		}
 		catch (IOException ex) {

@@ -5,7 +5,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -43,6 +42,8 @@ public final class RedisServer implements AutoCloseable {
 	private final Path directory;
 
 	private final List<String> options;
+
+	private volatile String host = ServerProcesses.HOST;
 
 	private @Nullable Process process;
 
@@ -96,7 +97,7 @@ public final class RedisServer implements AutoCloseable {
 	 * @throws IOException if it cannot be reached
 	 */
 	public Map<String, String> info() throws IOException {
-		try (Socket socket = connect(this.port)) {
+		try (Socket socket = connect(this.host, this.port)) {
 			BufferedReader reader = new BufferedReader(
 					new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
 			socket.getOutputStream().write("INFO\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII));
@@ -223,7 +224,7 @@ public final class RedisServer implements AutoCloseable {
 
 	private Process launch(RedisBinary program) throws IOException {
 		List<String> command = new ArrayList<>(
-				List.of(program.path(), "--port", Integer.toString(this.port), "--bind", "127.0.0.1", "--save", "",
+				List.of(program.path(), "--port", Integer.toString(this.port), "--bind", this.host, "--save", "",
 						"--appendonly", "no", "--maxmemory-policy", "noeviction", "--dir", this.directory.toString()));
 		command.addAll(this.options);
 		Process launched = new ProcessBuilder(Lifeline.tie(command)).redirectErrorStream(true)
@@ -259,11 +260,15 @@ public final class RedisServer implements AutoCloseable {
 	}
 
 	private String command(String line) throws IOException {
-		return command(this.port, line);
+		return command(this.host, this.port, line);
 	}
 
 	static String command(int port, String line) throws IOException {
-		try (Socket socket = connect(port)) {
+		return command(ServerProcesses.HOST, port, line);
+	}
+
+	private static String command(String host, int port, String line) throws IOException {
+		try (Socket socket = connect(host, port)) {
 			socket.getOutputStream().write((line + "\r\n").getBytes(StandardCharsets.US_ASCII));
 			BufferedReader reader = new BufferedReader(
 					new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
@@ -272,16 +277,24 @@ public final class RedisServer implements AutoCloseable {
 		}
 	}
 
-	private static Socket connect(int port) throws IOException {
+	private static Socket connect(String host, int port) throws IOException {
 		Socket socket = new Socket();
-		socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), TestTimeouts.MILLIS);
+		socket.connect(new InetSocketAddress(host, port), TestTimeouts.MILLIS);
 		socket.setSoTimeout(TestTimeouts.MILLIS);
 		return socket;
 	}
 
 	/**
+	 * The IP address.
+	 * @return 127.0.0.1, unless the server was {@linkplain #restartAt moved}
+	 */
+	public String host() {
+		return this.host;
+	}
+
+	/**
 	 * The port.
-	 * @return the port on 127.0.0.1
+	 * @return the port at the server's address
 	 */
 	public int port() {
 		return this.port;
@@ -292,7 +305,7 @@ public final class RedisServer implements AutoCloseable {
 	 * @return the URI
 	 */
 	public String uri() {
-		return "redis://127.0.0.1:" + this.port;
+		return "redis://" + this.host + ":" + this.port;
 	}
 
 	/**
@@ -355,6 +368,15 @@ public final class RedisServer implements AutoCloseable {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	/**
+	 * Restarts the server at another address, with the same port and directory.
+	 * @param host an address of the loopback interface, such as 127.0.0.2 on Linux
+	 */
+	public void restartAt(String host) {
+		this.host = host;
+		restart();
 	}
 
 	/**
