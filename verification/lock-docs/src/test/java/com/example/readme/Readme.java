@@ -14,7 +14,7 @@ import io.quorumlock.testkit.RedisQuorum;
 import org.springframework.context.ConfigurableApplicationContext;
 
 /** The configuration that the README prints, and the health of its service. */
-final class Readme {
+public final class Readme {
 
 	private static final int FIRST_PORT = 7001;
 
@@ -23,20 +23,25 @@ final class Readme {
 	private Readme() {
 	}
 
-	/** Returns a block of the README, with the addresses of the given servers. */
-	static String block(String language, RedisQuorum redis) throws IOException {
-		String block = Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
+	/** Returns the first block of the README in the given language. */
+	public static String block(String language) throws IOException {
+		return Pattern.compile("```" + language + "\n(.*?)```", Pattern.DOTALL)
 			.matcher(Files.readString(Project.ROOT.resolve("README.md")))
 			.results()
 			.findFirst()
 			.orElseThrow()
 			.group(1);
+	}
+
+	/** Returns a block of the README, with the addresses of the given servers. */
+	static String block(String language, RedisQuorum redis) throws IOException {
 		return Pattern.compile("localhost:(\\d+)")
-			.matcher(block)
+			.matcher(block(language))
 			.replaceAll((node) -> "127.0.0.1:" + redis.server(Integer.parseInt(node.group(1)) - FIRST_PORT).port());
 	}
 
-	static String health(ConfigurableApplicationContext context) {
+	/** Returns the answer of the health endpoint of a running service. */
+	public static String health(ConfigurableApplicationContext context) {
 		String port = context.getEnvironment().getProperty("local.server.port");
 		URI uri = URI.create("http://127.0.0.1:" + port + "/actuator/health/lock");
 		return client.sendAsync(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString()).join().body();
