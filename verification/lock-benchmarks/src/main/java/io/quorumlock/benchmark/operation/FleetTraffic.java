@@ -113,7 +113,7 @@ final class FleetTraffic {
 		Await.until("the instance is known", () -> manager.engine().rollCall().isKnown());
 	}
 
-	private static long scriptCalls(RedisCommands<String, String> redis) {
+	static long scriptCalls(RedisCommands<String, String> redis) {
 		return SCRIPT_CALLS.matcher(redis.info("commandstats"))
 			.results()
 			.mapToLong((calls) -> Long.parseLong(calls.group(1)))

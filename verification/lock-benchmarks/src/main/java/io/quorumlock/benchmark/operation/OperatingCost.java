@@ -16,7 +16,7 @@ public enum OperatingCost {
 	CALL_SIZES(CallSizes::measure), OPEN_SNAPSHOT(OpenSnapshot::measure), REDIS_MEMORY(RedisMemory::measure),
 	FENCE_CLEANUP(FenceCleanupRate::measure), MANY_JOBS(ManyJobs::measure), FLEET_TRAFFIC(FleetTraffic::measure),
 	ENTITY_REFRESH(EntityRefresh::measure), VOTE_CHECKS(VoteChecks::measure), NODE_SYNC(NodeSyncCost::measure),
-	FROZEN_PRIMARY(FrozenPrimary::measure);
+	FROZEN_PRIMARY(FrozenPrimary::measure), QUORUM_TRAFFIC(QuorumTraffic::measure);
 
 	/** What the page says above its tables. */
 	public static final String METHOD = """
