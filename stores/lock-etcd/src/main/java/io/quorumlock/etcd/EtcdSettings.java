@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLContext;
 
+import io.quorumlock.node.connection.UriAuthority;
 import io.quorumlock.etcd.client.EtcdRequests;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import org.jspecify.annotations.Nullable;
@@ -119,12 +120,18 @@ public record EtcdSettings(List<URI> members, String prefix, @Nullable String us
 
 	private static URI checked(URI member) {
 		boolean isHttp = "http".equals(member.getScheme()) || "https".equals(member.getScheme());
-		if (!isHttp || member.getHost() == null || member.getRawUserInfo() != null || member.getRawQuery() != null
-				|| member.getRawFragment() != null || member.getRawPath().length() > 1 || member.getPort() > 65_535) {
+		UriAuthority address = UriAuthority.of(member);
+		if (!isHttp || address == null || address.rawUserInfo() != null || member.getRawQuery() != null
+				|| member.getRawFragment() != null || member.getRawPath().length() > 1 || address.port() > 65_535) {
 			throw invalidMember();
 		}
-		int port = (member.getPort() >= 0) ? member.getPort() : DEFAULT_PORT;
-		return URI.create(member.getScheme() + "://" + member.getHost() + ":" + port);
+		if (address.hasUnderscore() && "https".equals(member.getScheme())) {
+			throw new IllegalArgumentException("Java cannot verify a certificate for a host name with an underscore. "
+					+ "Give the etcd member another name, such as a network alias, and put that name into its "
+					+ "certificate");
+		}
+		int port = (address.port() >= 0) ? address.port() : DEFAULT_PORT;
+		return URI.create(member.getScheme() + "://" + address.host() + ":" + port);
 	}
 
 	private static IllegalArgumentException invalidMember() {

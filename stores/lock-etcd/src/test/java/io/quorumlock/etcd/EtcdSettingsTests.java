@@ -23,12 +23,21 @@ class EtcdSettingsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "one:2379", "etcd://one", "http://user:p1anted@one", "http://user:p1anted ^@one",
-			"http://one/p1anted", "http://one?password=p1anted", "http://one:70000", "http:p1anted", "" })
+			"http://one/p1anted", "http://one?password=p1anted", "http://one:70000", "http:p1anted",
+			"http://user:p1anted@stack_etcd", "" })
 	void invalidMemberIsRefusedWithoutBeingQuoted(String member) {
 		assertThatIllegalArgumentException().isThrownBy(() -> EtcdSettings.of(member))
 			.withMessageContaining("a scheme, a host and a port")
 			.withMessageNotContaining("p1anted")
 			.withNoCause();
+	}
+
+	@Test
+	void hostMayHaveAnUnderscoreUnlessItsCertificateIsChecked() {
+		assertThat(EtcdSettings.of("http://stack_etcd").members()).map(URI::toString)
+			.containsExactly("http://stack_etcd:2379");
+		assertThatIllegalArgumentException().isThrownBy(() -> EtcdSettings.of("https://stack_etcd"))
+			.withMessageContaining("network alias");
 	}
 
 	@Test

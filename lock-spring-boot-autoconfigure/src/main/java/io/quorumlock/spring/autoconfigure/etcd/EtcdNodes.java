@@ -14,6 +14,7 @@ import javax.net.ssl.SSLContext;
 
 import io.quorumlock.etcd.EtcdSettings;
 import io.quorumlock.etcd.client.EtcdRecords;
+import io.quorumlock.node.connection.UriAuthority;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.records.RecordStoreConnector;
@@ -30,7 +31,7 @@ final class EtcdNodes {
 	private static final String BUNDLE = "lock.etcd.ssl.bundle";
 
 	private static final Pattern MEMBER = Pattern
-		.compile("etcd(?<tls>s?)://(?<address>(?:[A-Za-z0-9.-]+|\\[[0-9A-Fa-f:.]+])(?::\\d{1,5})?)/?");
+		.compile("etcd(?<tls>s?)://(?<address>(?:[A-Za-z0-9._-]+|\\[[0-9A-Fa-f:.]+])(?::\\d{1,5})?)/?");
 
 	private static final int LARGEST_PORT = 65535;
 
@@ -74,7 +75,13 @@ final class EtcdNodes {
 			if (member.matches()) {
 				boolean isSecure = hasBundle || !member.group("tls").isEmpty();
 				URI uri = new URI((isSecure ? "https://" : "http://") + member.group("address"));
-				if (uri.getHost() != null && uri.getPort() != 0 && uri.getPort() <= LARGEST_PORT) {
+				UriAuthority address = UriAuthority.of(uri);
+				if (address != null && address.port() != 0 && address.port() <= LARGEST_PORT) {
+					if (isSecure && address.hasUnderscore()) {
+						throw refused(entry, "Java cannot verify a certificate for a host name with an underscore",
+								"Give the member another name, such as a network alias, and put that name into its "
+										+ "certificate");
+					}
 					return uri;
 				}
 			}
@@ -82,10 +89,14 @@ final class EtcdNodes {
 		catch (URISyntaxException ex) {
 			// Reported below, without the text, which may contain a password
 		}
-		throw new InvalidLockPropertyException(entry.property(), entry.text().replaceFirst("(?s)//.*", "//******"),
-				"it is not the address of one etcd member",
+		throw refused(entry, "it is not the address of one etcd member",
 				"Write each member as 'etcd://host:port', or as 'etcds://host:port' for TLS. Put the login in "
 						+ "'lock.etcd.username' and 'lock.etcd.password', and a prefix in 'lock.etcd.prefix'");
+	}
+
+	private static InvalidLockPropertyException refused(StoreTypes.Entry entry, String reason, String remedy) {
+		return new InvalidLockPropertyException(entry.property(), entry.text().replaceFirst("(?s)//.*", "//******"),
+				reason, remedy);
 	}
 
 	/**

@@ -34,6 +34,7 @@ class EtcdNodesTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			etcd://a:1,redis://b,etcds://[::1]:2/ | prefix=p/        | [http://a:1, https://[::1]:2]
 			etcd://a                              | username=        | [http://a:2379]
+			etcd://stack_etcd1:1                  | prefix=p/        | [http://stack_etcd1:1]
 			etcd://a:1                            | ssl.bundle=known | [https://a:1]
 			""")
 	void membersBecomeUrls(String nodes, String property, String urls) {
@@ -46,6 +47,7 @@ class EtcdNodesTests {
 			etcd://user:p1anted     | prefix=p/        | lock.nodes[0]
 			etcd://a:1,b:2          | prefix=p/        | lock.nodes[0]
 			etcd://a,etcd://b/locks | prefix=p/        | lock.nodes[1]
+			etcds://stack_etcd1     | prefix=p/        | lock.nodes[0]
 			etcd://a:70000          | prefix=p/        | lock.nodes[0]
 			etcd://a                | prefix=p         | lock.etcd.prefix
 			etcd://a                | username=shop    | lock.etcd.password

@@ -1,5 +1,6 @@
 package io.quorumlock.etcd.client;
 
+import java.net.InetAddress;
 import java.net.URI;
 import java.util.HashMap;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.concurrent.TimeoutException;
 
 import io.quorumlock.etcd.EtcdSettings;
 import io.quorumlock.node.NodeProblem.Kind;
+import io.quorumlock.node.connection.AddressCacheCheck;
+import io.quorumlock.node.connection.UriAuthority;
 import io.quorumlock.records.node.RecordStoreException;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -64,7 +67,9 @@ final class EtcdCluster implements AutoCloseable {
 	EtcdCluster(EtcdSettings settings, EtcdRequests requests) {
 		this.settings = settings;
 		this.probe = requests.probe();
-		this.transport = new HttpTransport(settings);
+		AddressCacheCheck.checkThisJvm(
+				settings.members().stream().map((uri) -> Objects.requireNonNull(UriAuthority.of(uri)).host()).toList());
+		this.transport = new HttpTransport(settings, InetAddress::getByName);
 		settings.members().forEach((uri) -> this.members.put(uri, new EtcdMember(uri, settings, this.transport)));
 	}
 

@@ -113,7 +113,7 @@ final class EtcdMember {
 
 	private HttpResponse<String> post(String path, String body, String authorization, @Nullable Predicate<String> lines)
 			throws InterruptedException {
-		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.uri + "/v3/" + path))
+		HttpRequest.Builder request = HttpRequest.newBuilder()
 			.header("Content-Type", "application/json")
 			// etcd recognizes requests of its gateway by this header. Without it, etcd
 			// takes the name in its own certificate for the user
@@ -128,7 +128,7 @@ final class EtcdMember {
 			request.header("Authorization", authorization);
 		}
 		try {
-			HttpResponse<String> response = this.transport.send(request.build(), lines);
+			HttpResponse<String> response = this.transport.send(URI.create(this.uri + "/v3/" + path), request, lines);
 			this.credit.set(FAILURES_BEFORE_CHECK);
 			return response;
 		}

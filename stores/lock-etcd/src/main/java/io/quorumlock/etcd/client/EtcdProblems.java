@@ -3,6 +3,7 @@ package io.quorumlock.etcd.client;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URI;
+import java.net.UnknownHostException;
 import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
@@ -121,7 +122,7 @@ final class EtcdProblems {
 
 	/** Returns the failure for a request that got no response. */
 	static RecordStoreException noResponse(URI member, IOException cause, Duration timeout) {
-		if (isCausedBy(cause, UnresolvedAddressException.class)) {
+		if (isCausedBy(cause, UnresolvedAddressException.class) || isCausedBy(cause, UnknownHostException.class)) {
 			return new RecordStoreException(Kind.UNREACHABLE,
 					"the host of " + name(member) + " is unknown. Check lock.nodes", cause);
 		}

@@ -1,9 +1,13 @@
 package io.quorumlock.etcd.client;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -11,6 +15,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 
 import io.quorumlock.etcd.EtcdSettings;
@@ -18,7 +23,7 @@ import io.quorumlock.time.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The HTTP client and the threads on which requests wait for their answers. A request is
+ * The HTTP clients and the threads on which requests wait for their answers. A request is
  * abandoned by interrupting its thread, which closes its connection.
  * <p>
  * {@link HttpClient#sendAsync} is not used, because it completes each request in the
@@ -29,30 +34,16 @@ final class HttpTransport implements AutoCloseable {
 	/** Has room for a read of 190 records of the largest size, in Base64. */
 	private static final int MAX_ANSWER_BYTES = 128 * 1024 * 1024;
 
-	private final HttpClient http;
+	/** The clients, by the host and the port of their member. */
+	private final Map<String, MemberClient> clients = new HashMap<>();
 
 	private final ExecutorService threads = Executors.newCachedThreadPool(DaemonThreads.named("lock-etcd-request"));
 
-	/** The thread of the HTTP client, once it has run a task. */
-	private volatile @Nullable Thread selector;
-
-	HttpTransport(EtcdSettings settings) {
-		HttpClient.Builder builder = HttpClient.newBuilder()
-			.version(HttpClient.Version.HTTP_1_1)
-			.proxy(HttpClient.Builder.NO_PROXY)
-			.executor(this::runHere);
-		if (settings.ssl() != null) {
-			builder.sslContext(SuppliedSslContext.of(settings.ssl()));
+	HttpTransport(EtcdSettings settings, MemberClient.Lookup lookup) {
+		SSLContext ssl = (settings.ssl() != null) ? SuppliedSslContext.of(settings.ssl()) : null;
+		for (URI member : settings.members()) {
+			this.clients.computeIfAbsent(member.getRawAuthority(), (key) -> new MemberClient(member, ssl, lookup));
 		}
-		this.http = builder.build();
-	}
-
-	/** Runs a task of the HTTP client. None of them blocks, so none needs a thread. */
-	private void runHere(Runnable task) {
-		if (this.selector == null && Thread.currentThread().getName().endsWith("-SelectorManager")) {
-			this.selector = Thread.currentThread();
-		}
-		task.run();
 	}
 
 	/** Runs a task that sends requests. */
@@ -66,30 +57,29 @@ final class HttpTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Sends a request, and waits for the end of the response.
+	 * Sends a request to a member, and waits for the end of the response.
 	 * @param lines takes the lines of a successful response as they arrive, or is
 	 * {@code null} to leave them in the body
 	 */
-	HttpResponse<String> send(HttpRequest request, @Nullable Predicate<String> lines)
+	HttpResponse<String> send(URI target, HttpRequest.Builder request, @Nullable Predicate<String> lines)
 			throws IOException, InterruptedException {
-		return this.http.send(request,
+		return clientFor(target).send(target, request,
 				(response) -> new ResponseBody(MAX_ANSWER_BYTES, (response.statusCode() == 200) ? lines : null));
 	}
 
-	/** Returns a factory for sockets with the same certificates as the HTTP client. */
-	SSLSocketFactory secureSockets() {
-		return this.http.sslContext().getSocketFactory();
+	/** Returns a factory for sockets with the same certificates as a member's client. */
+	SSLSocketFactory secureSockets(URI member) {
+		return clientFor(member).sslContext().getSocketFactory();
+	}
+
+	private MemberClient clientFor(URI target) {
+		return Objects.requireNonNull(this.clients.get(target.getRawAuthority()));
 	}
 
 	@Override
 	public void close() {
 		this.threads.shutdownNow();
-		// The HTTP client of Java 17 has no close method. It closes its connections when
-		// its thread is interrupted, or else when it is garbage collected
-		Thread thread = this.selector;
-		if (thread != null) {
-			thread.interrupt();
-		}
+		this.clients.values().forEach(MemberClient::close);
 	}
 
 }

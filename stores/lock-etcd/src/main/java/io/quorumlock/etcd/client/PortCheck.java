@@ -11,11 +11,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 
 import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLSocket;
 
 import io.quorumlock.etcd.EtcdSettings;
+import io.quorumlock.node.connection.UriAuthority;
 import io.quorumlock.records.node.RecordStoreException;
 import org.jspecify.annotations.Nullable;
 
@@ -41,12 +43,15 @@ final class PortCheck {
 
 	private final URI uri;
 
+	private final UriAuthority address;
+
 	private final EtcdSettings settings;
 
 	private final HttpTransport transport;
 
 	PortCheck(URI uri, EtcdSettings settings, HttpTransport transport) {
 		this.uri = uri;
+		this.address = Objects.requireNonNull(UriAuthority.of(uri));
 		this.settings = settings;
 		this.transport = transport;
 	}
@@ -121,7 +126,7 @@ final class PortCheck {
 	/** Uses a socket, because the HTTP client cannot begin with HTTP/2 without TLS. */
 	private boolean speaksHttp2() {
 		try (Socket plain = new Socket(Proxy.NO_PROXY)) {
-			plain.connect(new InetSocketAddress(this.uri.getHost(), this.uri.getPort()), (int) TIMEOUT.toMillis());
+			plain.connect(new InetSocketAddress(this.address.host(), this.address.port()), (int) TIMEOUT.toMillis());
 			plain.setSoTimeout((int) TIMEOUT.toMillis());
 			try (Socket socket = EtcdProblems.isSecure(this.uri) ? withTls(plain) : plain) {
 				socket.getOutputStream().write(HTTP2_GREETING.getBytes(StandardCharsets.US_ASCII));
@@ -135,8 +140,8 @@ final class PortCheck {
 	}
 
 	private Socket withTls(Socket plain) throws IOException {
-		SSLSocket secure = (SSLSocket) this.transport.secureSockets()
-			.createSocket(plain, this.uri.getHost(), this.uri.getPort(), true);
+		SSLSocket secure = (SSLSocket) this.transport.secureSockets(this.uri)
+			.createSocket(plain, this.address.host(), this.address.port(), true);
 		SSLParameters parameters = secure.getSSLParameters();
 		parameters.setApplicationProtocols(new String[] { "h2" });
 		parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -155,7 +160,7 @@ final class PortCheck {
 
 	private int get(String scheme, String path) throws IOException, InterruptedException {
 		URI target = URI.create(scheme + "://" + this.uri.getRawAuthority() + path);
-		return this.transport.send(HttpRequest.newBuilder(target).timeout(TIMEOUT).build(), null).statusCode();
+		return this.transport.send(target, HttpRequest.newBuilder().timeout(TIMEOUT), null).statusCode();
 	}
 
 }
