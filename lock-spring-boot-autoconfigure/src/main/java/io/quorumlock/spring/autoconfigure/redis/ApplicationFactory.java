@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.ssl.SslBundle;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.RedisConfiguration;
@@ -85,15 +86,20 @@ record ApplicationFactory(Object factory, RedisConfiguration servers) {
 
 	/** Returns whether a bean reaches the database of a node with a provider's login. */
 	static boolean hasProviderFor(Object bean, Node node) {
+		ApplicationFactory found = ifReadable(bean);
+		return found != null && found.names(node) && found.factory instanceof LettuceConnectionFactory lettuce
+				&& lettuce.getDatabase() == node.database()
+				&& lettuce.getClientConfiguration().getRedisCredentialsProviderFactory().isPresent();
+	}
+
+	/** Returns {@code null} if there is no bean, or if it does not reveal its servers. */
+	static @Nullable ApplicationFactory ifReadable(@Nullable Object bean) {
 		try {
-			ApplicationFactory found = of(bean);
-			return found != null && found.names(node) && found.factory instanceof LettuceConnectionFactory lettuce
-					&& lettuce.getDatabase() == node.database()
-					&& lettuce.getClientConfiguration().getRedisCredentialsProviderFactory().isPresent();
+			return (bean != null) ? of(bean) : null;
 		}
 		catch (Exception ex) {
 			// The target of a proxy is not available
-			return false;
+			return null;
 		}
 	}
 
@@ -121,6 +127,32 @@ record ApplicationFactory(Object factory, RedisConfiguration servers) {
 			}
 		}
 		return (servers != null) ? new ApplicationFactory(bean, servers) : null;
+	}
+
+	/** Returns whether the factory asks Sentinels or a Redis Cluster for its servers. */
+	boolean discoversServers() {
+		return this.servers instanceof RedisSentinelConfiguration || this.servers instanceof RedisClusterConfiguration;
+	}
+
+	/**
+	 * Returns the servers that the factory lists, or {@code null} if it has no host and
+	 * port, as with a Unix socket.
+	 */
+	@Nullable Node node() {
+		List<String> addresses = addresses(this.servers).toList();
+		if (addresses.isEmpty() || !(this.servers instanceof RedisConfiguration.WithAuthentication login)) {
+			return null;
+		}
+		String first = addresses.get(0);
+		int colon = first.lastIndexOf(':');
+		return new Node(first.substring(0, colon), Integer.parseInt(first.substring(colon + 1)),
+				RedisConfiguration.getDatabaseOrElse(this.servers, () -> 0), login.getUsername(),
+				login.getPassword().map(String::new).orElse(null), usesTls() ? SslBundle.systemDefault() : null, null,
+				addresses.subList(1, addresses.size()));
+	}
+
+	private boolean usesTls() {
+		return Boolean.TRUE.equals(MovedType.get(this.factory, "isUseSsl"));
 	}
 
 	private boolean names(Node node) {
@@ -157,8 +189,7 @@ record ApplicationFactory(Object factory, RedisConfiguration servers) {
 
 	private ClientSettings settings(Node node, boolean keepsBundle, Executor executor, Ticker ticker) {
 		if (!(this.factory instanceof LettuceConnectionFactory lettuce)) {
-			return Boolean.TRUE.equals(MovedType.get(this.factory, "isUseSsl"))
-					? new ClientSettings(Tls.DEFAULT, null, null, null, false) : ClientSettings.NONE;
+			return usesTls() ? new ClientSettings(Tls.DEFAULT, null, null, null, false) : ClientSettings.NONE;
 		}
 		LettuceClientConfiguration client = lettuce.getClientConfiguration();
 		RedisCredentialsProviderFactory providers = client.getRedisCredentialsProviderFactory().orElse(FIXED_PASSWORDS);

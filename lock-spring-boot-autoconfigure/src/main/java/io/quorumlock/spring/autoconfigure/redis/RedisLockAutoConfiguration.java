@@ -113,9 +113,9 @@ public final class RedisLockAutoConfiguration {
 				Object details = MovedType.REDIS_CONNECTION_DETAILS.find(beans.getBeanClassLoader())
 					.map((type) -> beans.getBeanProvider(type).getIfAvailable())
 					.orElse(null);
-				return (details != null) ? FactoryConnectionDetails
-					.choose(new DataRedisLockConnectionDetails(details, environment, redis.allowFailover()), factories)
-						: null;
+				return (details != null) ? FactoryConnectionDetails.choose(
+						new DataRedisLockConnectionDetails(details, environment, redis.allowFailover()), factories,
+						redis.allowFailover()) : null;
 			});
 			if (chosen instanceof DataRedisLockConnectionDetails) {
 				RedissonServerCheck.check(chosen, factories.stream(), beans, environment);

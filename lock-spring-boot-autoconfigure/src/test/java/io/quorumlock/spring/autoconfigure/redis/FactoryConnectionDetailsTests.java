@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
+import java.util.List;
 import java.util.Set;
 
 import io.quorumlock.LeaseRequest;
@@ -8,14 +9,17 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Unhurried;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.data.redis.connection.RedisConfiguration;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisSentinelConfiguration;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
+import org.springframework.data.redis.connection.RedisStaticMasterReplicaConfiguration;
 import org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -39,6 +43,28 @@ class FactoryConnectionDetailsTests {
 					assertThat(context.getBean(LockConnectionDetails.class).getNodes()).singleElement()
 						.satisfies((node) -> assertThat(node.port()).isEqualTo(server.port()));
 				});
+		}
+	}
+
+	@Test
+	@Tag("gate")
+	void locksAreOnTheServerOfAUrlOrOfAListedPrimary() {
+		try (RedisServer server = RedisServer.start()) {
+			// The first server is gone, as after a failover
+			for (RedisConfiguration servers : List.of(LettuceConnectionFactory.createRedisConfiguration(server.uri()),
+					new RedisStaticMasterReplicaConfiguration("127.0.0.1", FreePorts.next()).node("127.0.0.1",
+							server.port()))) {
+				server.flushAll();
+				this.runner.withInitializer(new Unhurried())
+					.withPropertyValues("lock.restart-guard=0", "lock.allow-failover=true")
+					.withBean(RedisConnectionFactory.class, () -> new LettuceConnectionFactory(servers))
+					.run((context) -> {
+						assertThat(context.getBean(LockConnectionDetails.class))
+							.isInstanceOf(FactoryConnectionDetails.class);
+						RedisApplication.locks(context);
+						assertThat(server.execute("EXISTS lock:{0}:v1")).isEqualTo(":1");
+					});
+			}
 		}
 	}
 

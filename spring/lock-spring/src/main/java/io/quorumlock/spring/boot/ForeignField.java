@@ -254,8 +254,8 @@ public enum ForeignField {
 						+ "MongoDB database than the other instances";
 			case REDIS_CACHE_ASYNCHRONOUS ->
 				"There is no warning if a Redis cache is written only after the lock is released";
-			case LETTUCE_SERVERS -> "Unless 'lock.nodes' is set, locks on a Redis master with listed replicas ignore "
-					+ "the TLS settings and credentials that are set in code";
+			case LETTUCE_SERVERS -> "Unless 'lock.nodes' is set, the locks may be on localhost instead of the server "
+					+ "of a LettuceConnectionFactory, and may ignore its TLS settings and credentials";
 			case C3P0_CLOSED -> "The locks stay in the previous database if the application replaces its pool";
 			case HIKARI_ENTRY, HIKARI_PHYSICAL, HIKARI_POOL, HIKARI_CONFIG, TOMCAT_ENTRY, TOMCAT_POOL, DBCP2_POOL,
 					C3P0_ENTRY, C3P0_PHYSICAL, C3P0_EVENTS, C3P0_LISTENERS, C3P0_POOL, C3P0_RESOURCES, DRUID_ENTRY,
