@@ -59,13 +59,15 @@ public final class AddressCacheCheck {
 			this.warning.about("addresses")
 				.log("This JVM caches the addresses of host names for ever. If the lock store '{}' moves to another "
 						+ "address, this instance cannot reach it until it is restarted. Set the security property "
-						+ "'networkaddress.cache.ttl' to a number of seconds, such as 30", name);
+						+ "'networkaddress.cache.ttl' in the file java.security to a number of seconds, "
+						+ "such as 30", name);
 		}
 		if (isForever("negative.ttl", false)) {
 			this.warning.about("failures")
 				.log("This JVM caches failed look-ups of host names for ever. If DNS does not know the lock store "
 						+ "'{}' for a moment, this instance cannot reach it until it is restarted. Set the security "
-						+ "property 'networkaddress.cache.negative.ttl' to a number of seconds, such as 10", name);
+						+ "property 'networkaddress.cache.negative.ttl' in the file java.security to a number of "
+						+ "seconds, such as 10", name);
 		}
 	}
 
