@@ -65,8 +65,8 @@ class NodeUriTests {
 
 	@Test
 	void hostMayHaveAnUnderscore() {
-		assertThat(parse("redis://user:p1an%40ted@stack_redis1:6380/2").getNodes())
-			.containsExactly(new LockConnectionDetails.Node("stack_redis1", 6380, 2, "user", "p1an@ted", null));
+		assertThat(parse("redis://user:p1anted%40@stack_redis1:6380/2").getNodes())
+			.containsExactly(new LockConnectionDetails.Node("stack_redis1", 6380, 2, "user", "p1anted@", null));
 		assertThat(parse("redis://stack_redis1").getNodes())
 			.containsExactly(LockConnectionDetails.Node.of("stack_redis1", 6379));
 	}
