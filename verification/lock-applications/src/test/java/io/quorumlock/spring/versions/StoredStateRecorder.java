@@ -92,8 +92,8 @@ class StoredStateRecorder {
 				Connection connection = derby.connect();
 				CounterInstance release = CounterInstance.released(RELEASE, folder.resolve("number"),
 						(line) -> false)) {
-			release.run("use-portable-fence %s;user=%s;password=%s %s".formatted(derby.url(), derby.user(),
-					derby.password(), derby.tablePrefix()));
+			String url = derby.url() + ";user=" + derby.user() + ";password=" + derby.password();
+			release.run("use-portable-fence " + url + " " + derby.tablePrefix());
 			write(PortableFenceState.resource(RELEASE),
 					StoredState.script(List.of(PortableFenceState.SCRIPT), ReleasedJars.jar(RELEASE))
 							+ String.join("", new PortableFenceState(connection, derby.tablePrefix()).rows()));
