@@ -13,7 +13,8 @@ x-node: &node
   ports: ["127.0.0.1::6379"]
   restart: unless-stopped
   healthcheck:
-    test: [CMD, redis-cli, ping]
+    # Without -e, the check would also succeed if the server answers with an error, as it does on a full disk
+    test: [CMD, redis-cli, -e, ping]
     interval: 2s
     timeout: 1s
     retries: 15

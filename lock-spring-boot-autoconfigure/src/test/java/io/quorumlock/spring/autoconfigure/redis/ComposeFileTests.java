@@ -75,7 +75,7 @@ class ComposeFileTests {
 			assertThat(environment.properties().instanceId()).isEqualTo(name);
 			assertThat(instance.map("depends_on")).containsOnlyKeys(nodes());
 			nodes().forEach((node) -> assertThat(this.file.texts("services", node, "healthcheck", "test"))
-				.containsExactly("CMD", "redis-cli", "ping"));
+				.containsExactly("CMD", "redis-cli", "-e", "ping"));
 		});
 	}
 
