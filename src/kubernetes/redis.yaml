@@ -1,5 +1,7 @@
 # Three independent Redis servers, each a StatefulSet of one: none of them is a replica of another, and none follows another.
-# The servers have no password, so the NetworkPolicy lets only the application connect. For users, passwords and TLS, see src/docs/redis.adoc.
+# The servers accept only the user "lock". Create the Secret with its password before you apply this file:
+#   kubectl create secret generic lock-node --from-literal=password="$(openssl rand -hex 32)"
+# For the permissions of that user, and for TLS, see src/docs/redis.adoc.
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -16,6 +18,17 @@ data:
     # An evicted key is a forgotten lock: refuse writes instead
     maxmemory 192mb
     maxmemory-policy noeviction
+  start.sh: |
+    set -e
+    password="${REDISCLI_AUTH:?Put a password into the Secret lock-node}"
+    # Redis gets only the hash of the password, which may therefore contain any character, and appears in no log
+    hash="$(printf %s "$password" | sha256sum)"
+    hash="${hash%% *}"
+    # Nobody can log in as the default user. It keeps its permissions, or Redis 7.4 would lose data when it replays its log
+    exec redis-server /etc/redis/redis.conf - <<END
+    user default off ~* &* +@all
+    user lock on #$hash ~lock:* resetchannels &lock:* +info +script|load +evalsha +eval +ping +subscribe +time +get +set +hget +hset +hsetnx +hdel +hscan +hgetall +pexpireat +publish +pubsub
+    END
 ---
 apiVersion: v1
 kind: Service
@@ -84,7 +97,14 @@ spec:
       containers:
         - name: redis
           image: redis:7.4-alpine
-          args: [redis-server, /etc/redis/redis.conf]
+          args: [sh, /etc/redis/start.sh]
+          env:
+            # The password, under the name by which redis-cli finds it
+            - name: REDISCLI_AUTH
+              valueFrom:
+                secretKeyRef:
+                  name: lock-node
+                  key: password
           ports:
             - name: redis
               containerPort: 6379
@@ -98,7 +118,8 @@ spec:
             # the next node be drained
             initialDelaySeconds: 45
             exec:
-              command: [redis-cli, ping]
+              # Without -e, the probe would also succeed if the server answers with an error, as it does on a full disk
+              command: [redis-cli, -e, --user, lock, ping]
             periodSeconds: 5
             timeoutSeconds: 2
           resources:
@@ -198,7 +219,14 @@ spec:
       containers:
         - name: redis
           image: redis:7.4-alpine
-          args: [redis-server, /etc/redis/redis.conf]
+          args: [sh, /etc/redis/start.sh]
+          env:
+            # The password, under the name by which redis-cli finds it
+            - name: REDISCLI_AUTH
+              valueFrom:
+                secretKeyRef:
+                  name: lock-node
+                  key: password
           ports:
             - name: redis
               containerPort: 6379
@@ -212,7 +240,8 @@ spec:
             # the next node be drained
             initialDelaySeconds: 45
             exec:
-              command: [redis-cli, ping]
+              # Without -e, the probe would also succeed if the server answers with an error, as it does on a full disk
+              command: [redis-cli, -e, --user, lock, ping]
             periodSeconds: 5
             timeoutSeconds: 2
           resources:
@@ -312,7 +341,14 @@ spec:
       containers:
         - name: redis
           image: redis:7.4-alpine
-          args: [redis-server, /etc/redis/redis.conf]
+          args: [sh, /etc/redis/start.sh]
+          env:
+            # The password, under the name by which redis-cli finds it
+            - name: REDISCLI_AUTH
+              valueFrom:
+                secretKeyRef:
+                  name: lock-node
+                  key: password
           ports:
             - name: redis
               containerPort: 6379
@@ -326,7 +362,8 @@ spec:
             # the next node be drained
             initialDelaySeconds: 45
             exec:
-              command: [redis-cli, ping]
+              # Without -e, the probe would also succeed if the server answers with an error, as it does on a full disk
+              command: [redis-cli, -e, --user, lock, ping]
             periodSeconds: 5
             timeoutSeconds: 2
           resources:
@@ -367,7 +404,8 @@ metadata:
   labels:
     app.kubernetes.io/name: lock-node
 spec:
-  maxUnavailable: 1
+  # Not maxUnavailable: once a pod is gone, Kubernetes no longer counts its StatefulSet, and would allow a second eviction
+  minAvailable: 2
   selector:
     matchLabels:
       app.kubernetes.io/name: lock-node
@@ -384,9 +422,8 @@ spec:
       app.kubernetes.io/name: lock-node
   policyTypes: [Ingress]
   ingress:
+    # The rule names no port, because Linkerd and Istio's ambient mode deliver the traffic to ports of their own
     - from:
         - podSelector:
             matchLabels:
               app.kubernetes.io/name: sample
-      ports:
-        - port: redis

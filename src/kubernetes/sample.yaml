@@ -56,6 +56,13 @@ spec:
           env:
             - name: LOCK_NODES
               value: redis://redis-1:6379,redis://redis-2:6379,redis://redis-3:6379
+            - name: LOCK_USERNAME
+              value: lock
+            - name: LOCK_PASSWORD
+              valueFrom:
+                secretKeyRef:
+                  name: lock-node
+                  key: password
             - name: LOCK_INSTANCEID
               valueFrom:
                 fieldRef:

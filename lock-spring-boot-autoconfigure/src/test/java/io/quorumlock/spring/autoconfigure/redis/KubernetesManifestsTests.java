@@ -15,6 +15,7 @@ import io.lettuce.core.api.sync.RedisCommands;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Requests;
 import io.quorumlock.spring.autoconfigure.Unhurried;
+import io.quorumlock.testkit.Project;
 import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -36,7 +37,10 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests {@code src/kubernetes} as far as that goes without a cluster.
+ * Tests {@code src/kubernetes} as far as that goes without installed programs.
+ *
+ * @see KubernetesNodeTests
+ * @see KubernetesEvictionTests
  */
 class KubernetesManifestsTests {
 
@@ -75,7 +79,7 @@ class KubernetesManifestsTests {
 	@Test
 	void twoNodesAreNeitherOnOneMachineNorDrainedAtOnce() {
 		DeployedYaml budget = object("PodDisruptionBudget", "lock-node");
-		assertThat(budget.text("spec", "maxUnavailable")).isEqualTo("1");
+		assertThat(budget.text("spec", "minAvailable")).isEqualTo("2");
 		assertThat(podsOf(budget.entries("spec", "selector", "matchLabels"))).isEqualTo(objects("StatefulSet"));
 		assertThat(objects("StatefulSet")).allSatisfy((set) -> {
 			DeployedYaml rule = set
@@ -98,9 +102,6 @@ class KubernetesManifestsTests {
 	@Test
 	void configurationIsFitToVoteAndKeepsData(@TempDir Path directory) throws IOException {
 		DeployedYaml data = object("ConfigMap", "lock-node").get("data");
-		DeployedYaml container = container(objects("StatefulSet").get(0));
-		assertThat(container.texts("args")).containsExactly("redis-server",
-				container.text("volumeMounts", "1", "mountPath") + "/" + data.map().keySet().iterator().next());
 		Path file = Files.writeString(directory.resolve("redis.conf"), data.text("redis.conf"));
 		try (RedisServer server = RedisServer.start("--include", file.toString())) {
 			new ApplicationContextRunner()
@@ -128,6 +129,18 @@ class KubernetesManifestsTests {
 		assertThat(podsOf(policy.entries("spec", "podSelector", "matchLabels"))).isEqualTo(objects("StatefulSet"));
 		assertThat(podsOf(policy.entries("spec", "ingress", "0", "from", "0", "podSelector", "matchLabels")))
 			.containsExactly(deployment());
+		assertThat(policy.list("spec", "ingress", "0", "ports")).as("a service mesh uses other ports").isEmpty();
+	}
+
+	@Test
+	void userHasThePermissionsThatTheGuideLists() throws IOException {
+		String rule = Files.readAllLines(Project.ROOT.resolve("src/docs/redis.adoc"))
+			.stream()
+			.filter((line) -> line.startsWith("user lock on "))
+			.findFirst()
+			.orElseThrow();
+		assertThat(object("ConfigMap", "lock-node").text("data", "start.sh").lines())
+			.contains(rule.replace(">choose-one", "#$hash"));
 	}
 
 	@Test
