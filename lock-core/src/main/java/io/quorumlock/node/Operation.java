@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Operation permits Operation.QueryStatus, Operation.Heartbeat, Operation.Open, Operation.Renew,
 		Operation.Close, Operation.Acquire, Operation.Regrant, Operation.Release, Operation.QueryOwner,
 		Operation.ListHeld, Operation.Yield, Operation.SaveValue, Operation.ReadValue, Operation.QueryValue,
-		Operation.Announce, Operation.CheckGrant, SyncOperation {
+		Operation.Announce, Operation.CheckGrant, SyncOperation, Declaration {
 
 	default @Nullable SessionId session() {
 		return null;

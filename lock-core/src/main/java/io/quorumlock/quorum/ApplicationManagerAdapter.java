@@ -69,6 +69,11 @@ record ApplicationManagerAdapter(LockManager locks) implements LockManagerIntern
 	}
 
 	@Override
+	public @Nullable String serverConflict() {
+		return null;
+	}
+
+	@Override
 	public void executeIn(Supplier<? extends ActionContext> context) {
 	}
 

@@ -62,6 +62,11 @@ record QuorumManagerInternals(QuorumLockManager locks) implements LockManagerInt
 	}
 
 	@Override
+	public @Nullable String serverConflict() {
+		return Optional.ofNullable(this.locks.engine()).map((engine) -> engine.monitor().serverConflict()).orElse(null);
+	}
+
+	@Override
 	public void executeIn(Supplier<? extends ActionContext> context) {
 		this.locks.executeIn(context.get());
 	}

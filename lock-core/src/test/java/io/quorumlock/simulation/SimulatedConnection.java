@@ -58,6 +58,8 @@ public class SimulatedConnection implements LeaseNode {
 
 	private boolean refused;
 
+	private boolean isClosed;
+
 	private Runnable onReconnectFailed = () -> {
 	};
 
@@ -186,6 +188,21 @@ public class SimulatedConnection implements LeaseNode {
 		subscribeAgain();
 	}
 
+	/** Sets the number of this connection, before it is used. */
+	final void numberAs(long number) {
+		this.connection = number;
+	}
+
+	/** Ends the connection for good. Requests that are under way still arrive. */
+	final void close() {
+		this.isClosed = true;
+		this.cut = true;
+		this.connection++;
+		this.subscription++;
+		this.channels.clear();
+		this.host.detach(this);
+	}
+
 	/** Loses the connection, and fails to restore it until {@link #reconnect()}. */
 	public void refuse() {
 		this.refused = true;
@@ -210,6 +227,9 @@ public class SimulatedConnection implements LeaseNode {
 
 	@Override
 	public void subscribe(String channel, Consumer<String> messages) {
+		if (this.isClosed) {
+			return;
+		}
 		this.channels.put(channel, messages);
 		if (this.channels.size() == 1) {
 			this.host.attach(this);

@@ -3,15 +3,41 @@ package io.quorumlock.simulation;
 import java.util.List;
 import java.util.function.BiConsumer;
 
+import io.quorumlock.node.RedisProcess;
+import io.quorumlock.node.WitnessNode;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.SyncableNode;
 
 /** A connection to a {@link SimulatedRedisNode}. */
-class SimulatedRedisConnection extends SimulatedConnection implements SyncableNode {
+class SimulatedRedisConnection extends SimulatedConnection implements SyncableNode, WitnessNode {
+
+	private final SimulatedNode node;
+
+	private RedisProcess process;
 
 	SimulatedRedisConnection(String name, World world, SimulatedProcess client, SimulatedHost host, Weather weather) {
 		super(name, world, client, host, weather);
+		this.node = host.node();
+		this.process = new RedisProcess(name, this.node.runId());
 		checkVotes();
+	}
+
+	@Override
+	public void onConnected(Runnable listener) {
+		super.onConnected(() -> {
+			this.process = new RedisProcess(name(), this.node.runId());
+			listener.run();
+		});
+	}
+
+	@Override
+	public RedisProcess process() {
+		return connected() ? this.process : null;
+	}
+
+	@Override
+	public void lookUpAgain() {
+		// The address never moves
 	}
 
 	@Override

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.function.BiConsumer;
 
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.Declaration;
 import io.quorumlock.node.NameRecord;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
@@ -16,8 +17,8 @@ import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SyncOperation;
 
 /**
- * A node that also sweeps old names and runs the operations of {@code sync-rules.lua}.
- * {@code SyncScriptTests} compares it with that script.
+ * A node that also sweeps old names, is a witness, and runs the operations of
+ * {@code sync-rules.lua}. {@code SyncScriptTests} compares it with that script.
  */
 public class SimulatedRedisNode extends SimulatedNode {
 
@@ -33,6 +34,8 @@ public class SimulatedRedisNode extends SimulatedNode {
 	private final List<SyncOperation> received = new ArrayList<>();
 
 	private long swept;
+
+	public SimulatedWitness witness = new SimulatedWitness();
 
 	/** Receives the id of each value that is about to be stored as a copy. */
 	BiConsumer<String, NameRecord.Value> onCopy = (id, value) -> {
@@ -55,8 +58,15 @@ public class SimulatedRedisNode extends SimulatedNode {
 	public List<Answer> run(List<Operation> operations, long connection) {
 		List<Answer> answers = new ArrayList<>();
 		for (Operation operation : operations) {
-			answers.add((operation instanceof SyncOperation sync) ? answer(sync)
-					: super.run(List.of(operation), connection).get(0));
+			if (operation instanceof Declaration declaration) {
+				beginIncarnation();
+				answers.add(this.takesWrites ? this.witness.answer(declaration, this)
+						: new Answer.Failed("refused: MISCONF"));
+			}
+			else {
+				answers.add((operation instanceof SyncOperation sync) ? answer(sync)
+						: super.run(List.of(operation), connection).get(0));
+			}
 		}
 		return answers;
 	}
@@ -201,6 +211,7 @@ public class SimulatedRedisNode extends SimulatedNode {
 		super.wipe();
 		this.records.clear();
 		this.claims.clear();
+		this.witness.wipe();
 		this.swept = 0;
 	}
 
@@ -209,8 +220,10 @@ public class SimulatedRedisNode extends SimulatedNode {
 		Runnable rest = super.snapshot();
 		Map<String, String> oldRecords = Map.copyOf(this.records);
 		long oldSwept = this.swept;
+		Runnable declarations = this.witness.snapshot();
 		return () -> {
 			rest.run();
+			declarations.run();
 			this.records.putAll(oldRecords);
 			this.swept = oldSwept;
 		};

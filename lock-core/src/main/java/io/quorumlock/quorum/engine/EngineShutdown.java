@@ -8,6 +8,8 @@ import java.util.concurrent.CompletionStage;
 import io.quorumlock.quorum.acquire.AcquisitionRegistry;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.LeaseGroups;
+import io.quorumlock.quorum.link.ServerAgreement;
+import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.time.EngineThread;
 import org.jspecify.annotations.Nullable;
@@ -30,13 +32,16 @@ final class EngineShutdown {
 
 	private final RollCall rollCall;
 
+	private final ServerAgreement servers;
+
 	private final CompletableFuture<Void> done = new CompletableFuture<>();
 
 	private boolean over;
 
-	EngineShutdown(EngineThread thread, LockLog log, AcquisitionRegistry acquisitions, LeaseGroups groups,
+	EngineShutdown(VotingNodes nodes, LockLog log, AcquisitionRegistry acquisitions, LeaseGroups groups,
 			RollCall rollCall) {
-		this.thread = thread;
+		this.thread = nodes.thread();
+		this.servers = nodes.servers();
 		this.log = log;
 		this.acquisitions = acquisitions;
 		this.groups = groups;
@@ -106,7 +111,7 @@ final class EngineShutdown {
 		}
 		this.acquisitions.extendKept()
 			.thenCompose((tried) -> CompletableFuture.allOf(this.rollCall.leave(this.groups.keepsLocks()),
-					this.groups.close()))
+					this.servers.leave(this.groups.keepsLocks()), this.groups.close()))
 			.thenRun(() -> this.done.complete(null));
 	}
 

@@ -53,13 +53,13 @@ final class HealthCheck {
 		String problem = (answer instanceof Answer.Missing missing) ? missing.reason() : null;
 		boolean up = problem == null;
 		boolean voting = answer instanceof Answer.VotingStatus status && votes(node, status);
-		String detail = (problem != null) ? problem : this.nodes.guard().describe(node);
+		String detail = (problem != null) ? problem : this.nodes.describe(node);
 		return new NodeHealth(link.name(), up, voting, up ? link.latency() : null, link.breakerState(), detail);
 	}
 
 	private boolean votes(int node, Answer.VotingStatus status) {
 		this.nodes.guard().heard(node, status);
-		return status.voting();
+		return status.voting() && !this.nodes.servers().isDisputed(node);
 	}
 
 }

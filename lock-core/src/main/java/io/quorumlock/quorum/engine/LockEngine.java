@@ -31,7 +31,7 @@ import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.link.BatchingTimers;
 import io.quorumlock.quorum.link.LinkSettings;
 import io.quorumlock.quorum.link.NodeLink;
-import io.quorumlock.quorum.link.RestartGuard;
+import io.quorumlock.quorum.link.ServerAgreementRules;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.queue.HandOverPolicy;
 import io.quorumlock.quorum.queue.LockQueues;
@@ -116,11 +116,8 @@ public class LockEngine {
 		this.thread = new EngineThread(ticker, timers, callbacks);
 		this.events = new LockListeners(log);
 		this.watchdog = new Watchdog(timers, ticker, (late) -> this.events.onEvent(new WokeLate(late)));
-		List<NodeLink> links = connect(nodes);
-		this.nodes = new VotingNodes(links, settings.quorum(),
-				new RestartGuard(links, settings.restartGuard(), ticker, timers, this.events), this.thread,
-				Math.max(settings.storeTimeout().toNanos(), settings.nodeTimeout().toNanos()));
-		this.nodes.introduce();
+		this.nodes = VotingNodes.of(nodes, connect(nodes), settings, createServerRules(), this.thread, this.events,
+				entropy);
 		String replyChannel = entropy.id();
 		NodeMessageDispatcher messages = new NodeMessageDispatcher(this.nodes, replyChannel, settings.nodeTimeout());
 		this.groups = new LeaseGroups((leaseTime) -> createGroup(leaseTime, replyChannel));
@@ -135,7 +132,7 @@ public class LockEngine {
 		this.queues = new LockQueues(this.acquisitions, this.thread, settings, createHandOverPolicy(), this::queryOwner,
 				messages.check());
 		this.readWrite = new ReadWriteLocks(this.queues, createReadWriteRules(), entropy);
-		this.shutdown = new EngineShutdown(this.thread, log, this.acquisitions, this.groups, this.rollCall);
+		this.shutdown = new EngineShutdown(this.nodes, log, this.acquisitions, this.groups, this.rollCall);
 		this.sync = new StateSync(nodes, this.nodes, settings.namespace(), createSyncRules(), entropy);
 		this.monitor = new LockMonitor(this, this.events, this.queues, this.nodes, this.groups, this.sync);
 		this.thread.run(this.sync::start);
@@ -144,6 +141,7 @@ public class LockEngine {
 			int node = i;
 			nodes.get(i).onConnected(() -> {
 				this.nodes.link(node).connected();
+				this.nodes.servers().connected(node, this.groups.watchVotesSoFar(node));
 				this.nodes.guard().queryStatus(node);
 				this.groups.renewFailed(node);
 				this.sync.connected(node);
@@ -186,6 +184,10 @@ public class LockEngine {
 
 	RollCallRules createRollCallRules() {
 		return new RollCallRules();
+	}
+
+	ServerAgreementRules createServerRules() {
+		return new ServerAgreementRules();
 	}
 
 	SyncRules createSyncRules() {

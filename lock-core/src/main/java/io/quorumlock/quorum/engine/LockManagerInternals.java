@@ -63,6 +63,9 @@ public interface LockManagerInternals {
 	 */
 	Map<String, NodeSyncStatus> syncStatus();
 
+	/** Returns the {@link LockMonitor#serverConflict()}, if one is known. */
+	@Nullable String serverConflict();
+
 	/**
 	 * Connects the locks and roles that code takes to a framework.
 	 * @param context supplies the context at once, but only if the lock manager uses it

@@ -92,7 +92,7 @@ public final class LockMonitor {
 	 */
 	public List<NodeStatistics> nodes() {
 		return IntStream.range(0, this.nodes.size())
-			.mapToObj((node) -> this.nodes.link(node).statistics(this.nodes.guard().isQuarantined(node)))
+			.mapToObj((node) -> this.nodes.link(node).statistics(this.nodes.abstains(node)))
 			.toList();
 	}
 
@@ -103,6 +103,14 @@ public final class LockMonitor {
 	 */
 	public Map<String, NodeSyncStatus> syncStatus() {
 		return this.sync.status();
+	}
+
+	/**
+	 * Says which running instance uses another server for one of the nodes, or returns
+	 * {@code null} if none does.
+	 */
+	public @Nullable String serverConflict() {
+		return this.nodes.servers().conflict();
 	}
 
 	/** Returns why a lease was lost, or {@code null} if it was not lost. */

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -63,6 +65,15 @@ public final class LeaseGroups implements InstanceHoldings {
 	@Override
 	public boolean countsFormerVote(int node) {
 		return all().anyMatch((group) -> group.sessions().countsFormerVote(node));
+	}
+
+	/**
+	 * Returns a test for whether a vote that a node has given until now may still count,
+	 * after the node has lost the sessions of this instance.
+	 */
+	public BooleanSupplier watchVotesSoFar(int node) {
+		List<Session> open = all().map((group) -> group.sessions().current(node)).filter(Objects::nonNull).toList();
+		return () -> countsFormerVote(node) || !open.stream().allMatch(Session::isEnded);
 	}
 
 	/** Returns whether a lock is held, or must stay taken. */

@@ -54,6 +54,7 @@ final class NodeCondition {
 		this.node = node;
 		this.settings = settings;
 		this.ticker = ticker;
+		this.answeredAt = ticker.nanos();
 		this.failureDetector = failureDetector;
 		this.breaker = new NodeCircuitBreaker(node.name(), settings, ticker);
 	}
@@ -72,6 +73,11 @@ final class NodeCondition {
 	@Nullable Duration latency() {
 		long nanos = this.latencyNanos;
 		return (nanos >= 0) ? Duration.ofNanos(nanos) : null;
+	}
+
+	/** Returns when the last answer came, on the monotonic clock. */
+	long answeredAt() {
+		return this.answeredAt;
 	}
 
 	/** Returns whether the connection was idle so long that it may have been dropped. */

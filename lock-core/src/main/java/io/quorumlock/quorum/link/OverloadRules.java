@@ -1,5 +1,6 @@
 package io.quorumlock.quorum.link;
 
+import io.quorumlock.node.Declaration;
 import io.quorumlock.node.Operation;
 
 /**
@@ -26,7 +27,7 @@ public class OverloadRules {
 			return Priority.QUERY;
 		}
 		boolean concernsSession = operation instanceof Operation.Renew || operation instanceof Operation.Open
-				|| operation instanceof Operation.Close || asksForStatus(operation);
+				|| operation instanceof Operation.Close || operation instanceof Declaration || asksForStatus(operation);
 		return concernsSession ? Priority.SESSION : Priority.HELD_LEASE;
 	}
 
@@ -36,12 +37,12 @@ public class OverloadRules {
 
 	/**
 	 * Returns whether an operation is sent even to a node that seems to be down. Renewals
-	 * are, because the session could expire before the breaker closes. Releases are,
-	 * because other instances would otherwise have to wait for the lock.
+	 * are, because the session could expire before the breaker closes. Releases and
+	 * declarations are, because other instances would otherwise have to wait.
 	 */
 	boolean passesBreaker(Operation operation) {
 		return operation instanceof Operation.Renew || operation instanceof Operation.Release
-				|| operation instanceof Operation.Close;
+				|| operation instanceof Operation.Close || operation instanceof Declaration;
 	}
 
 	/**
@@ -75,8 +76,8 @@ public class OverloadRules {
 	enum Priority {
 
 		/**
-		 * Opens, renews or closes a session, or asks for the node's status. These
-		 * operations are few, and they never wait.
+		 * Opens, renews or closes a session, or asks for the node's status or declares
+		 * the servers in use. These operations are few, and they never wait.
 		 */
 		SESSION,
 

@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.Locale;
 
 import io.quorumlock.NodeVote;
+import io.quorumlock.event.LockListener;
+import io.quorumlock.node.LeaseNode;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
+import io.quorumlock.time.Entropy;
 
 /**
  * The nodes that vote on locks. Other classes identify a node by its index.
@@ -13,24 +17,36 @@ import io.quorumlock.time.EngineThread;
  * @param links the link to each node
  * @param quorum how many nodes must grant a lease
  * @param guard knows which nodes are in quarantine
+ * @param servers knows the nodes for which other instances use other servers
  * @param thread the engine thread
  * @param answerTimeoutNanos how long a request waits for slow nodes on which it depends
  */
-public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, EngineThread thread,
-		long answerTimeoutNanos) {
+public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, ServerAgreement servers,
+		EngineThread thread, long answerTimeoutNanos) {
 
-	/** Tells each link how to find out whether the other nodes can replace its node. */
-	public void introduce() {
-		for (int i = 0; i < size(); i++) {
+	/**
+	 * Creates the voters, and tells each link how to find out whether the other nodes can
+	 * replace its node.
+	 * @param links the links to the {@code connections}, in the same order
+	 */
+	public static VotingNodes of(List<? extends LeaseNode> connections, List<NodeLink> links, QuorumSettings settings,
+			ServerAgreementRules rules, EngineThread thread, LockListener events, Entropy entropy) {
+		Duration guard = settings.restartGuard();
+		VotingNodes nodes = new VotingNodes(links, settings.quorum(),
+				new RestartGuard(links, guard, thread.ticker(), thread.timers(), events),
+				new ServerAgreement(connections, links, settings.instanceId(), guard, rules, thread, entropy), thread,
+				Math.max(settings.storeTimeout().toNanos(), settings.nodeTimeout().toNanos()));
+		for (int i = 0; i < links.size(); i++) {
 			int node = i;
-			link(node).replaceableIf(() -> isReplaceable(node));
+			links.get(node).replaceableIf(() -> nodes.isReplaceable(node));
 		}
+		return nodes;
 	}
 
 	private boolean isReplaceable(int node) {
 		int prompt = 0;
 		for (int other = 0; other < size(); other++) {
-			prompt += (other != node && link(other).isPrompt() && !this.guard.isQuarantined(other)) ? 1 : 0;
+			prompt += (other != node && link(other).isPrompt() && !abstains(other)) ? 1 : 0;
 		}
 		return prompt >= this.quorum;
 	}
@@ -45,9 +61,29 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 		return new QuorumWait(this, Math.min(this.answerTimeoutNanos, limit.toNanos()));
 	}
 
-	/** Returns whether a node would be asked now, and is not in quarantine. */
+	/**
+	 * Returns whether a node would be asked now, and does not {@link #abstains abstain}.
+	 */
 	public boolean canVote(int node) {
-		return link(node).isAvailable() && !this.guard.isQuarantined(node);
+		return link(node).isAvailable() && !abstains(node);
+	}
+
+	/**
+	 * Returns whether a node is in quarantine or disputed, so that it grants no new
+	 * locks. Any thread may call this method.
+	 */
+	public boolean abstains(int node) {
+		return this.guard.isQuarantined(node) || this.servers.isDisputed(node);
+	}
+
+	/**
+	 * Says why a node abstains, and for whom its roll call is waiting. Returns an empty
+	 * string if there is nothing to say.
+	 */
+	public String describe(int node) {
+		String quarantine = this.guard.describe(node);
+		String dispute = this.servers.describe(node);
+		return (quarantine.isEmpty() || dispute.isEmpty()) ? quarantine + dispute : quarantine + "; " + dispute;
 	}
 
 	/** Returns whether so many requests are waiting that no quorum has room for more. */

@@ -100,6 +100,7 @@ public final class StateSync {
 			this.tracker.heard(node, status.incarnation());
 			checkSoonIfNeeded();
 		});
+		this.nodes.servers().onUncontested(this::connected);
 		IntStream.range(0, this.nodes.size())
 			.forEach((node) -> this.nodes.link(node)
 				.accompanyHealthChecks(new SyncOperation.ReadRecord(this.namespace), (answer) -> read(node, answer)));

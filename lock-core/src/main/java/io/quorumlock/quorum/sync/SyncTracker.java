@@ -124,7 +124,9 @@ final class SyncTracker {
 		}
 		Map<String, NodeSyncStatus> all = new HashMap<>();
 		for (int node = 0; node < this.names.size(); node++) {
-			String obstacle = obstacle(this.readings.get(node), view);
+			String obstacle = this.nodes.servers().isContested(node)
+					? "waiting until all instances are connected to the same server"
+					: obstacle(this.readings.get(node), view);
 			this.nodes.link(node).setMissedByCopy(!areInSync && wasMissed(this.readings.get(node), view));
 			all.put(this.names.get(node), new NodeSyncStatus(obstacle.isEmpty(), obstacle));
 		}

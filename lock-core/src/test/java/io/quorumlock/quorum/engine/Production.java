@@ -9,6 +9,7 @@ import io.quorumlock.node.LeaseNode;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.link.LinkSettings;
 import io.quorumlock.quorum.link.NodeLink;
+import io.quorumlock.quorum.link.ServerAgreementRules;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.queue.HandOverPolicy;
 import io.quorumlock.quorum.readwrite.ReadWriteRules;
@@ -57,6 +58,11 @@ public class Production implements Variant {
 			}
 
 			@Override
+			ServerAgreementRules createServerRules() {
+				return serverRules();
+			}
+
+			@Override
 			SyncRules createSyncRules() {
 				return syncRules();
 			}
@@ -85,6 +91,10 @@ public class Production implements Variant {
 
 	protected SyncRules syncRules() {
 		return new SyncRules();
+	}
+
+	protected ServerAgreementRules serverRules() {
+		return new ServerAgreementRules();
 	}
 
 	/** Returns the rules of readers and writers for one engine. */

@@ -8,6 +8,8 @@ import io.quorumlock.LockName;
 import io.quorumlock.quorum.link.LinkSettings;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.RestartGuard;
+import io.quorumlock.quorum.link.ServerAgreement;
+import io.quorumlock.quorum.link.ServerAgreementRules;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.quorum.rollcall.RollCallRules;
@@ -120,7 +122,9 @@ class QuorumLeaseTests {
 		EngineThread thread = new EngineThread(process.clock(), process, process);
 		VotingNodes nodes = new VotingNodes(links, QuorumSettings.majority(NODES),
 				new RestartGuard(links, Duration.ZERO, process.clock(), process, (event) -> {
-				}), thread, 0);
+				}), new ServerAgreement(List.of(), links, "client", Duration.ZERO, new ServerAgreementRules(), thread,
+						process),
+				thread, 0);
 		QuorumSettings settings = QuorumSettings.defaults("test", "client", nodes.quorum());
 		RollCall rollCall = new RollCall(nodes,
 				new RollCallSettings(Duration.ZERO, settings.drift(), new RollCallRules()), null, null, process);

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.StatefulRedisConnection;
+import io.quorumlock.node.Declaration;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
@@ -324,9 +325,9 @@ class LeaseScriptTests extends OnVotingServer {
 			.results()
 			.map((rule) -> "function " + rule.group(1).replaceAll("[A-Z]", "_$0").toLowerCase(Locale.ROOT) + "(")
 			.toList();
-		// A check runs the rule of an acquire
+		// A check runs the rule of an acquire, and only Redis has declarations
 		assertThat(functions).hasSizeGreaterThan((int) Stream.of(Operation.class.getPermittedSubclasses())
-			.filter((type) -> type.isRecord() && type != Operation.CheckGrant.class)
+			.filter((type) -> type.isRecord() && type != Operation.CheckGrant.class && type != Declaration.class)
 			.count());
 		assertThat(LeaseScript.SOURCE).containsSubsequence(functions);
 	}

@@ -1,0 +1,115 @@
+package io.quorumlock.simulation;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.quorumlock.Lease;
+import io.quorumlock.node.RedisProcess;
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.quorum.lease.VoteAccess;
+import io.quorumlock.simulation.NamedQuorum.Instance;
+import io.quorumlock.simulation.NamedQuorum.Server;
+
+/**
+ * Checks a {@link NamedQuorum}:
+ * <ul>
+ * <li>I1: no two leases on one name are held.
+ * <li>I16: no lease is won with the vote of one process while another lease counts the
+ * vote with which it was won from another process, as the same node.
+ * <li>M1: nothing is copied to a server while a running instance stays on another one.
+ * </ul>
+ */
+final class MovingServerOracle {
+
+	private final NamedQuorum fleet;
+
+	private final List<Holding> holdings = new ArrayList<>();
+
+	/** Since when each instance has been running without a fault. */
+	private final Map<Instance, Long> calmSince = new HashMap<>();
+
+	long grants;
+
+	MovingServerOracle(NamedQuorum fleet) {
+		this.fleet = fleet;
+		fleet.onServer = (server) -> server.node.onCopy = (id, value) -> copied(server);
+	}
+
+	void granted(Instance instance, Lease lease) {
+		this.grants++;
+		this.holdings.removeIf((each) -> !each.isHeld());
+		Holding won = new Holding(instance, lease, votes(instance, lease));
+		for (Holding other : this.holdings) {
+			if (other.lease().lock().equals(lease.lock())) {
+				throw new Violation("I1", "%s and %s both hold %s".formatted(other, won, lease.lock()));
+			}
+			for (RedisProcess counted : votes(other.instance(), other.lease())) {
+				if (other.wonWith().contains(counted)
+						&& won.wonWith().stream().anyMatch((vote) -> differ(vote, counted))) {
+					throw new Violation("I16", "%s has won while %s counts %s".formatted(won, other, counted));
+				}
+			}
+		}
+		this.holdings.add(won);
+	}
+
+	private static boolean differ(RedisProcess one, RedisProcess other) {
+		return one.identity().equals(other.identity()) && !one.equals(other);
+	}
+
+	private static List<RedisProcess> votes(Instance instance, Lease lease) {
+		List<RedisProcess> votes = new ArrayList<>();
+		for (int node = 0; node < instance.connections().size(); node++) {
+			VoteAccess.sessions(lease, node).map(instance.connections().get(node)::processOf).forEach(votes::add);
+		}
+		return votes;
+	}
+
+	/** Notes that an instance is paused, or is slow, until the given time. */
+	void disturbed(Instance instance, long until) {
+		this.calmSince.merge(instance, until, Math::max);
+	}
+
+	/**
+	 * Returns whether an instance has been on a server for so long that all must know.
+	 */
+	boolean stays(Instance instance, int node) {
+		long since = Math.max(instance.connections().get(node).connectedAt, this.calmSince.getOrDefault(instance, 0L));
+		return instance.connections().get(node).connected()
+				&& this.fleet.world.now() - since > this.fleet.guard.toNanos();
+	}
+
+	private void copied(Server server) {
+		for (int node = 0; node < this.fleet.addresses.size(); node++) {
+			int index = node;
+			List<Instance> all = this.fleet.instances;
+			if (all.stream()
+				.anyMatch((each) -> each.process() == server.node.client
+						&& each.connections().get(index).server == server)) {
+				for (Instance other : all) {
+					if (stays(other, node) && other.connections().get(node).server != server) {
+						throw new Violation("M1", "%s has copied to %s, while %s stays on another server"
+							.formatted(server.node.client, server.run(), other.process()));
+					}
+				}
+			}
+		}
+	}
+
+	private record Holding(Instance instance, Lease lease, List<RedisProcess> wonWith) {
+
+		/** A holder goes on working after its lock manager has shut down. */
+		boolean isHeld() {
+			return EngineAccess.wouldBeHeld(this.lease, this.instance.process().clock());
+		}
+
+		@Override
+		public String toString() {
+			return this.instance.process() + " with " + this.wonWith.stream().map(RedisProcess::run).toList();
+		}
+
+	}
+
+}
