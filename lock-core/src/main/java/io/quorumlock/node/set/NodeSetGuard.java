@@ -131,6 +131,11 @@ public final class NodeSetGuard {
 		return this.registered;
 	}
 
+	/** Returns the identity of a node, or an empty string if the node is not in use. */
+	public String identityOf(String node) {
+		return this.nodes.identityOf(node);
+	}
+
 	/**
 	 * Returns the instance because of which the most recently tried node was refused, or
 	 * {@code null} if it was not refused. Any thread may call this.
@@ -362,6 +367,7 @@ public final class NodeSetGuard {
 			return;
 		}
 		record(node, peers);
+		this.nodes.lookUpUnshared(peers.others());
 		if (!used.identity.equals(peers.identity())) {
 			this.nodes.put(node, new UsedNode(peers.identity(), used.registry, this.ticks));
 		}

@@ -33,6 +33,10 @@ public interface NodeSetRegistry {
 	/** Removes the node set of this instance, if the connection still works. */
 	void withdraw();
 
+	/** Ends the connection later on if its address has moved to another server. */
+	default void lookUpAgain() {
+	}
+
 	/** Ends the connection, because the server must not be used. */
 	void end(String reason);
 

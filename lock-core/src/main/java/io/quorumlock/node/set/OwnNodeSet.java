@@ -83,6 +83,19 @@ final class OwnNodeSet {
 		});
 	}
 
+	/**
+	 * Lets each node that another instance does not use check its address. That instance
+	 * may have found another server there, and must not use it while this one stays.
+	 */
+	void lookUpUnshared(List<PeerNodeSet> others) {
+		forEach((name, used) -> {
+			if (used.registry != null
+					&& others.stream().anyMatch((other) -> !other.nodes().containsKey(used.identity))) {
+				used.registry.lookUpAgain();
+			}
+		});
+	}
+
 	/** Returns this set in the form in which it is registered. */
 	PeerNodeSet entry() {
 		Map<String, String> nodes = new HashMap<>();

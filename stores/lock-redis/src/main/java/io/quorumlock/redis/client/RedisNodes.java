@@ -114,6 +114,9 @@ public final class RedisNodes implements AutoCloseable {
 	}
 
 	private void start(Duration handshakeTimeout) {
+		if (this.connections.size() == this.nodes.size()) {
+			this.connections.forEach((node) -> node.introduce(this.connections));
+		}
 		CompletableFuture<?>[] attempts = this.connections.stream()
 			.map((node) -> node.start().toCompletableFuture())
 			.toArray(CompletableFuture<?>[]::new);

@@ -35,6 +35,7 @@ final class Handshake {
 			String id = server.requireFit(node, settings);
 			servers.claim(id, node);
 			servers.setPersistent(node, "1".equals(server.values().get("aof_enabled")));
+			servers.setClustered(node, "1".equals(server.values().get("cluster_enabled")));
 			return id;
 		});
 		CompletionStage<String> digest = commands.scriptLoad(LeaseScript.SOURCE);

@@ -2,7 +2,9 @@ package io.quorumlock.redis.connection;
 
 import java.net.SocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -20,6 +22,8 @@ import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.RedisProcess;
+import io.quorumlock.node.WitnessNode;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeLifecycle;
 import io.quorumlock.node.set.PeerNodeSet;
@@ -61,7 +65,7 @@ import org.slf4j.LoggerFactory;
  * All state changes on the engine's thread, which is also the event loop of the
  * connection. Any thread may start and close the node, and read its status.
  */
-public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
+public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCloseable {
 
 	private static final Logger logger = LoggerFactory.getLogger(LettuceLeaseNode.class);
 
@@ -88,6 +92,11 @@ public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
 	private final Subscriptions subscriptions;
 
 	private final SentinelFailoverListener sentinels;
+
+	private final AddressCheck addressCheck;
+
+	/** The other nodes of the quorum, by their names. */
+	private final Map<String, LettuceLeaseNode> others = new HashMap<>();
 
 	/** The connection that carries the batches, or {@code null} if there is none. */
 	private @Nullable NodeConnection connection;
@@ -128,6 +137,13 @@ public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
 		this.subscriptions = new Subscriptions(this.name, key, client, this.login, settings, this.thread,
 				this.failures);
 		this.sentinels = new SentinelFailoverListener(uris.get(0), client, settings, timers, new Failovers());
+		this.addressCheck = new AddressCheck(this.login, client, timers,
+				() -> this.others.values().stream().map((other) -> other.addressCheck).toList());
+	}
+
+	/** Tells this node about all nodes of its quorum, before any of them is started. */
+	public void introduce(List<LettuceLeaseNode> quorum) {
+		quorum.stream().filter((other) -> other != this).forEach((other) -> this.others.put(other.name, other));
 	}
 
 	/**
@@ -196,6 +212,17 @@ public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
 	@Override
 	public void watchNodeSets(BiConsumer<PeerNodeSet, List<PeerNodeSet>> listener) {
 		this.servers.watchNodeSets(listener);
+	}
+
+	@Override
+	public @Nullable RedisProcess process() {
+		return (this.connection != null && this.login.isSingleServer())
+				? this.servers.process(this.name, this.connection.run()) : null;
+	}
+
+	@Override
+	public void lookUpAgain() {
+		this.addressCheck.run();
 	}
 
 	@Override
@@ -287,6 +314,9 @@ public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
 		this.candidate = null;
 		this.connecting = false;
 		this.connection = next;
+		if (process() != null && !this.others.isEmpty()) {
+			this.addressCheck.watch(next, this.latest != null && !this.latest.run().equals(next.run()));
+		}
 		this.latest = next;
 		this.lifecycle.connected();
 		this.login.succeeded();
@@ -321,6 +351,7 @@ public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
 		}
 		else if (former == this.connection) {
 			this.connection = null;
+			this.addressCheck.stop();
 			this.subscriptions.serverLost();
 			disconnected(reason);
 		}
@@ -330,7 +361,8 @@ public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
 		ConnectionFailure.logIfUnexpected(this.failures, "connecting", failure);
 		this.connecting = false;
 		boolean isSilent = this.connection == null || !this.connection.isAnswering();
-		if (isSilent && this.login.tryNextTarget(failure)) {
+		LettuceLeaseNode twin = this.others.get(this.servers.takeDuplicate(this.name));
+		if (isSilent && ((twin != null && this.login.tryAddressOf(twin.login)) || this.login.tryNextTarget(failure))) {
 			if (this.connection == null) {
 				this.servers.release(this.name);
 			}
@@ -383,6 +415,7 @@ public final class LettuceLeaseNode implements SyncableNode, AutoCloseable {
 		this.lifecycle.closed();
 		this.subscriptions.close();
 		this.sentinels.close();
+		this.addressCheck.stop();
 		this.servers.leave(this.name);
 		for (NodeConnection each : new NodeConnection[] { this.candidate, this.connection }) {
 			if (each != null) {

@@ -5,7 +5,9 @@ import java.net.SocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -55,11 +57,15 @@ final class LoginResolver {
 	private int place;
 
 	/**
-	 * The address from a redirection, which takes precedence over the configured URIs.
+	 * The address from a redirection or of another node, which takes precedence over the
+	 * configured URIs.
 	 */
 	private @Nullable RedisURI target;
 
 	private int redirections;
+
+	/** The nodes whose addresses have been tried since the node's own address was. */
+	private final Set<LoginResolver> borrowed = new HashSet<>();
 
 	/** The index of the Sentinel that is asked first. */
 	private int firstSentinel;
@@ -106,6 +112,26 @@ final class LoginResolver {
 	void succeeded() {
 		this.retrying = false;
 		this.redirections = 0;
+		this.borrowed.clear();
+	}
+
+	/**
+	 * Chooses the address of another node, because the last address has led to the server
+	 * of that node. If two nodes have exchanged their servers, this one thus finds the
+	 * server that is unused, and the other node keeps its connection and its votes.
+	 * @return {@code true} if that address can be tried immediately
+	 */
+	boolean tryAddressOf(LoginResolver other) {
+		if (!isSingleServer() || !other.isSingleServer() || !this.borrowed.add(other)) {
+			return false;
+		}
+		this.target = other.uris.get(0);
+		return true;
+	}
+
+	/** Returns whether the node is one address, and not Sentinels or several members. */
+	boolean isSingleServer() {
+		return this.uris.size() == 1 && this.uris.get(0).getSentinels().isEmpty();
 	}
 
 	/**
@@ -127,6 +153,7 @@ final class LoginResolver {
 			return true;
 		}
 		this.redirections = 0;
+		this.borrowed.clear();
 		this.target = null;
 		this.place = (this.place + 1) % this.uris.size();
 		this.retrying = true;
@@ -158,7 +185,7 @@ final class LoginResolver {
 		}
 		return new NodeProblem(Kind.TLS,
 				"at " + host.getHostString() + ":" + host.getPort()
-						+ ((this.target != null) ? ", to which the Redis Cluster has redirected" : "") + ": "
+						+ ((this.redirections > 0) ? ", to which the Redis Cluster has redirected" : "") + ": "
 						+ problem.reason());
 	}
 
@@ -172,7 +199,16 @@ final class LoginResolver {
 	 * on the engine's thread.
 	 */
 	CompletionStage<RedisURI> prepare() {
-		RedisURI uri = uri();
+		return prepare(uri());
+	}
+
+	/** Prepares and clears the node's own address, whichever address is in use. */
+	CompletionStage<RedisURI> prepareListed(RedisClient client) {
+		RedisURI listed = this.uris.get(0);
+		return prepare(listed).thenCompose((prepared) -> clear(listed, prepared, client));
+	}
+
+	private CompletionStage<RedisURI> prepare(RedisURI uri) {
 		List<CompletableFuture<RedisURI>> sentinels = new ArrayList<>();
 		for (RedisURI sentinel : uri.getSentinels()) {
 			sentinels.add(this.credentials.resolve(sentinel)
@@ -191,7 +227,11 @@ final class LoginResolver {
 	 * Holds a prepared URI back while its {@link GuardedCredentials} must not be sent.
 	 */
 	CompletionStage<RedisURI> clear(RedisURI prepared, RedisClient client) {
-		return (uri().getCredentialsProvider() instanceof GuardedCredentials guarded)
+		return clear(uri(), prepared, client);
+	}
+
+	private CompletionStage<RedisURI> clear(RedisURI uri, RedisURI prepared, RedisClient client) {
+		return (uri.getCredentialsProvider() instanceof GuardedCredentials guarded)
 				? this.thread.bring(guarded.clear(prepared, client)) : CompletableFuture.completedFuture(prepared);
 	}
 

@@ -99,6 +99,8 @@ final class NodeConnection implements ServerConnection {
 
 	private @Nullable Runnable onEnd;
 
+	private @Nullable AddressCheck addressCheck;
+
 	/**
 	 * Wraps a connection that was just opened.
 	 * @param onDoubt called if the first answer after an idle period is late, which
@@ -258,6 +260,17 @@ final class NodeConnection implements ServerConnection {
 	@Override
 	public void onEnd(Runnable callback) {
 		this.onEnd = callback;
+	}
+
+	void checkAddressWith(AddressCheck check) {
+		this.addressCheck = check;
+	}
+
+	@Override
+	public void lookUpAgain() {
+		if (this.addressCheck != null) {
+			this.addressCheck.run();
+		}
 	}
 
 	void send(List<Operation> operations, Consumer<BatchResult> result) {

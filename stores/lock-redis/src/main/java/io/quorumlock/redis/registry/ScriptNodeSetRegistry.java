@@ -182,6 +182,11 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 	}
 
 	@Override
+	public void lookUpAgain() {
+		this.connection.lookUpAgain();
+	}
+
+	@Override
 	public void end(String reason) {
 		this.connection.end(reason);
 	}

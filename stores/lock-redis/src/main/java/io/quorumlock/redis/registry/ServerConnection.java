@@ -23,6 +23,10 @@ public interface ServerConnection {
 	/** Returns whether this connection takes part in the roll call. */
 	boolean usesRollCall();
 
+	/** Ends the connection later on if its address has moved to another server. */
+	default void lookUpAgain() {
+	}
+
 	/** Ends the connection, because the server must not be used. */
 	void end(String reason);
 

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 
 import io.quorumlock.node.NodeProblem;
+import io.quorumlock.node.RedisProcess;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetRegistry;
@@ -28,6 +29,12 @@ public final class ServerIdentityTracker {
 
 	/** The name of the node that is connected to each server, by the server's run id. */
 	private final Map<String, String> nodes = new HashMap<>();
+
+	/** The node whose server each node has found in its latest attempt to connect. */
+	private final Map<String, String> duplicates = new HashMap<>();
+
+	/** The nodes whose servers belong to a Redis Cluster. */
+	private final Set<String> clustered = ConcurrentHashMap.newKeySet();
 
 	private final Map<String, Boolean> persistent = new ConcurrentHashMap<>();
 
@@ -64,9 +71,29 @@ public final class ServerIdentityTracker {
 	public synchronized void claim(String run, String node) {
 		String other = this.nodes.putIfAbsent(run, node);
 		if (other != null && !other.equals(node)) {
+			this.duplicates.put(node, other);
 			throw new UnfitServerException(NodeProblem.Kind.DUPLICATE, "it is the same server as " + other
-					+ ", and a server votes only once; remove one of the two from lock.nodes");
+					+ ", and a server votes only once; unless DNS is only out of date, remove one of the two from lock.nodes");
 		}
+	}
+
+	/**
+	 * Returns the node because of which the last {@link #claim} of a node has failed, or
+	 * {@code null}. Each failure is returned once.
+	 */
+	public synchronized @Nullable String takeDuplicate(String node) {
+		return this.duplicates.remove(node);
+	}
+
+	/**
+	 * Returns the process behind a node that is in use. Called on the engine's thread
+	 * only.
+	 * @return {@code null} if the server belongs to a Redis Cluster, or if this instance
+	 * does not compare its nodes with those of other instances
+	 */
+	public @Nullable RedisProcess process(String node, String run) {
+		String identity = (this.guard != null && !this.clustered.contains(node)) ? this.guard.identityOf(node) : "";
+		return identity.isEmpty() ? null : new RedisProcess(identity, run);
 	}
 
 	/**
@@ -122,6 +149,16 @@ public final class ServerIdentityTracker {
 		release(node);
 		if (this.guard != null) {
 			this.guard.release(node);
+		}
+	}
+
+	/** Records whether the server of a node belongs to a Redis Cluster. */
+	public void setClustered(String node, boolean isMember) {
+		if (isMember) {
+			this.clustered.add(node);
+		}
+		else {
+			this.clustered.remove(node);
 		}
 	}
 

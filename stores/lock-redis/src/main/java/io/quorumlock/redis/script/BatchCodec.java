@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.Declaration;
 import io.quorumlock.node.HeldName;
 import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
@@ -139,6 +140,9 @@ public final class BatchCodec {
 		else if (operation instanceof SyncOperation sync) {
 			arguments.addAll(SyncCodec.encode(sync));
 		}
+		else if (operation instanceof Declaration declaration) {
+			arguments.addAll(DeclarationCodec.encode(declaration));
+		}
 	}
 
 	private static void add(List<String> arguments, Object... values) {
@@ -204,6 +208,9 @@ public final class BatchCodec {
 		if (operation instanceof SyncOperation sync) {
 			return SyncCodec.isPossible(sync, answer);
 		}
+		if (operation instanceof Declaration) {
+			return answer instanceof Answer.Rivals;
+		}
 		return answer instanceof Answer.Ok
 				|| (operation instanceof Operation.SaveValue && answer instanceof Answer.NotOwner);
 	}
@@ -232,7 +239,8 @@ public final class BatchCodec {
 	private static @Nullable Answer readWithFields(String text) {
 		String[] fields = text.split(" ", 5);
 		try {
-			return switch (fields[0]) {
+			return switch (text.startsWith("D\n") ? "D" : fields[0]) {
+				case "D" -> DeclarationCodec.readRivals(text);
 				case "S" -> (fields.length == 2) ? new Answer.Stale(number(fields[1])) : null;
 				case "F" -> (fields.length == 2) ? new Answer.Free(number(fields[1])) : null;
 				case "A" -> (fields.length == 2) ? new Answer.Ahead(number(fields[1])) : null;

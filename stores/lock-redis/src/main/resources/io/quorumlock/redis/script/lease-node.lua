@@ -30,13 +30,15 @@
 -- t:<key>/<name>  token and revision of a value that a holder has saved with the name, its end (in milliseconds), the value.
 --                 The t stands for "text", which is the stored word for a saved value
 --
+-- <hash>:servers  a second hash, with the servers that the instances use for the other nodes; see witness-rules.lua
+--
 -- <hash>:channel:<channel>  not a key, but the channel for announcements, and for messages to the reply channel of a session
 -- <hash>:channel:births     the channel that announces a birth, which is the beginning of a new incarnation, and
 --                           that a session has expired, which is news to its instance if the clock was stepped
 --
 -- Answers: O ok, G gone, + granted, N no session, T taken, F free, S stale, A ahead, Q quarantined, V voting status,
 -- R status and view, L names that are held, X not the owner, M a saved value, E failed without effect,
--- Y yielded: the successor, and T on a second line, K a sync record, P a page of the saved state.
+-- Y yielded: the successor, and T on a second line, K a sync record, P a page of the saved state, D rivals.
 --
 -- The rules are those of NodeRules in Java, with the same names in the same order; both answer random operations alike.
 -- LeaseScript replaces each line that begins with '-- include' by the file that it names.
@@ -134,11 +136,11 @@ end
 
 -- For what has to work if memory is short: Redis then refuses only the first write of a script. Returns that
 -- refusal, if there was one.
-local function put(field, value)
-	local refusal = redis.pcall('HSET', key, field, value)
+local function put(field, value, other_hash)
+	local refusal = redis.pcall('HSET', other_hash or key, field, value)
 	if type(refusal) == 'table' then
 		redis.call('HDEL', key, '')
-		redis.call('HSET', key, field, value)
+		redis.call('HSET', other_hash or key, field, value)
 		return refusal
 	end
 end
@@ -749,10 +751,12 @@ local short_millis = 2000
 
 -- include sync-rules.lua
 
+-- include witness-rules.lua
+
 -- Two tables instead of one for each operation, as they are also created again for each batch.
 local operations = { a = acquire, x = release, o = open, r = renew }
 local arguments = { h = 2, b = 10, o = 4, r = 2, c = 1, a = 6, g = 5, k = 5, x = 3, l = 1, n = 2, y = 4, s = 8,
-	t = 2, m = 4, p = 2, w = 4, z = 0, R = 1, W = 2, C = 3, S = 2, F = 1, M = 3 }
+	t = 2, m = 4, p = 2, w = 4, z = 0, d = 5, R = 1, W = 2, C = 3, S = 2, F = 1, M = 3 }
 
 -- Runs one operation. An error, such as a value that is not ours, is the answer to this operation only: otherwise the
 -- batch would be left half done and unanswered.
@@ -760,7 +764,7 @@ local function answer(operation, at, last)
 	local is_status = operation == 'h' or operation == 'b'
 	local is_move = operation == 'w' or operation == 'z'
 	local rule = operations[operation] or (is_status and status_rules or is_move and arrival_rules
-		or match(operation, '%u') and sync_rules or rare_operations)()[operation]
+		or operation == 'd' and witness_rules or match(operation, '%u') and sync_rules or rare_operations)()[operation]
 	local ok, result = pcall(rule, unpack(ARGV, at, last))
 	if ok then
 		return result

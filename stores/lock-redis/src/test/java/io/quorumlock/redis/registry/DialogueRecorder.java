@@ -133,6 +133,10 @@ final class DialogueRecorder implements AutoCloseable {
 			fields[2] = "<age>";
 			fields[3] = fields[3].equals("0") ? "0" : lasting(Long.parseLong(fields[3]));
 		}
+		else if (answer.startsWith("D\n")) {
+			fields[2] = "<age>";
+			fields[3] = lasting(Long.parseLong(fields[3]));
+		}
 		return String.join(" ", fields);
 	}
 

@@ -6,9 +6,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import io.quorumlock.node.Declaration;
 import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.Operation.Report;
+import io.quorumlock.node.RedisProcess;
 import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.node.set.PeerNodeSet;
@@ -77,6 +79,7 @@ class FormatTests {
 					acquire(BOB, 9, "other", 5000, 1, false));
 			sendHeartbeat(speaker);
 			meet(recorder);
+			declare(speaker);
 			return recorder.text();
 		}
 	}
@@ -150,6 +153,19 @@ class FormatTests {
 
 	private static Operation heartbeat(String id, Report report) {
 		return new Operation.Heartbeat(new Operation.QueryStatus(3_600_000), id, Operation.Intent.STAYS, 0, report, 0);
+	}
+
+	private static void declare(Speaker speaker) {
+		speaker.say("An instance declares its servers", 3, declaration("ann", 1, "0a", "0b"));
+		speaker.say("Another one has found another server", 3, declaration("bob", 1, "0c", "0b"));
+		speaker.say("The first one follows", 3, declaration("ann", 2, "0c", "0b"));
+		speaker.say("It withdraws", 3, new Declaration("ann", 3, "host-ann", 3_600_000, List.of()));
+	}
+
+	private static Operation declaration(String id, long number, String first, String second) {
+		return new Declaration(id, number, "host-" + id, 3_600_000,
+				List.of(new Declaration.Use(new RedisProcess("a1", first), 0),
+						new Declaration.Use(new RedisProcess("b2", second), 0)));
 	}
 
 	/** What instances of all formats tell each other. */
