@@ -22,4 +22,12 @@ public record NodeSetAgreement(List<RegisteredInstance> instances, @Nullable Str
 		return this.disagreement == null;
 	}
 
+	/**
+	 * Adds a conflict that the lists of nodes do not show.
+	 * @param conflict sentences that say what differs, or {@code null} if nothing does
+	 */
+	public NodeSetAgreement with(@Nullable String conflict) {
+		return (conflict != null) ? new NodeSetAgreement(this.instances, conflict) : this;
+	}
+
 }

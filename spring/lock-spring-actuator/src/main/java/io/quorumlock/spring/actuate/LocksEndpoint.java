@@ -72,7 +72,8 @@ public class LocksEndpoint {
 	@ReadOperation
 	public LocksDescriptor locks() {
 		CompletableFuture<QuorumHealth> health = (this.agreement != null) ? probe() : new CompletableFuture<>();
-		NodeSetAgreement found = (this.agreement != null) ? this.agreement.await(health) : null;
+		NodeSetAgreement found = (this.agreement != null)
+				? this.agreement.await(health).with(this.engine.monitor().serverConflict()) : null;
 		Map<String, NodeSyncDescriptor> nodes = NodeSyncDescriptor.of(health.getNow(new QuorumHealth(0, List.of())),
 				this.engine.monitor().syncStatus());
 		List<LockStatus> locks = this.engine.monitor().locks();

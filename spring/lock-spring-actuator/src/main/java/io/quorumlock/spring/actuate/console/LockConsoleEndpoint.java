@@ -127,9 +127,11 @@ public class LockConsoleEndpoint {
 			.html();
 	}
 
-	private static InstanceTable instances(ConsoleStoreInfo store, HeldLocks held, QuorumHealth health)
+	private InstanceTable instances(ConsoleStoreInfo store, HeldLocks held, QuorumHealth health)
 			throws InterruptedException {
-		NodeSetAgreement agreement = store.agreement().await(CompletableFuture.completedFuture(health));
+		NodeSetAgreement agreement = store.agreement()
+			.await(CompletableFuture.completedFuture(health))
+			.with(this.engine.monitor().serverConflict());
 		if (health.nodes().stream().filter(NodeHealth::up).count() < health.needed()) {
 			// The page must not wait a second time for nodes that do not answer
 			return new InstanceTable(agreement.instances().isEmpty() ? null : agreement.instances(), Set.of(),

@@ -49,12 +49,16 @@ public record LockHealthIndicator(LockManager lockManager, Supplier<@Nullable St
 		details.put("nodesNeeded", health.needed());
 		details.put("nodesVoting", health.voting());
 		details.put("nodes", nodes);
+		String ofServers = QuorumLockManager.internalsOf(this.lockManager).serverConflict();
 		if (this.agreement != null) {
-			details.putAll(details(this.agreement.await(CompletableFuture.completedFuture(health))));
+			details.putAll(details(this.agreement.await(CompletableFuture.completedFuture(health)).with(ofServers)));
 		}
 		String conflict = this.conflict.get();
 		if (conflict != null) {
 			details.put("conflict", "Locks may be held twice: " + conflict);
+		}
+		else if (ofServers != null) {
+			details.put("conflict", ofServers);
 		}
 		String failover = this.failover.get();
 		if (failover != null) {
