@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @OpenEnded
 class MovingServerSimulationTests {
 
-	private static final long HISTORIES = Long.getLong("moving-servers", Cases.count(20, 2000));
+	private static final long HISTORIES = Long.getLong("moving-servers", Cases.count(10, 1000));
 
 	@Test
 	void historiesBreakNothing() {

@@ -44,6 +44,10 @@
  * arrives after the link has given up is still delivered, because it may be a grant.
  * <li>The statistics and the circuit breaker count each exchange once.
  * </ul>
+ * <p>
+ * Two further classes decide whether the grant of a node counts. {@code RestartGuard}
+ * knows the nodes that may have lost data, and {@code ServerAgreement} those for which
+ * another instance uses another server.
  */
 @NullMarked
 package io.quorumlock.quorum.link;
