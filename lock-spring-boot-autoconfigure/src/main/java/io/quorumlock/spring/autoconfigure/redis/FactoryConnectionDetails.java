@@ -6,6 +6,7 @@ import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyExceptio
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 
@@ -32,11 +33,17 @@ record FactoryConnectionDetails(LockConnectionDetails.Node node) implements Lock
 				|| factories.stream().findAny().isEmpty()) {
 			return details;
 		}
-		ApplicationFactory factory = ApplicationFactory.ifReadable(factories.getIfUnique());
+		RedisConnectionFactory bean = factories.getIfUnique();
+		ApplicationFactory factory = ApplicationFactory.ifReadable(bean);
 		if (factory != null && factory.discoversServers()) {
-			throw InvalidLockPropertyException.notSet("lock.nodes",
-					"the RedisConnectionFactory of the application connects to several servers",
-					"List the servers for locks in 'lock.nodes', or configure Redis under 'spring.data.redis'");
+			String reason = "the RedisConnectionFactory of the application connects to several servers";
+			String remedy = "List the servers for locks in 'lock.nodes', or configure Redis under 'spring.data.redis'";
+			// Earlier versions start with such a proxy, because they cannot read it
+			if (!AopUtils.isJdkDynamicProxy(bean)) {
+				throw InvalidLockPropertyException.notSet("lock.nodes", reason, remedy);
+			}
+			warnOfDefault(reason, remedy);
+			return details;
 		}
 		Node node = (factory != null) ? factory.node() : null;
 		if (node == null) {

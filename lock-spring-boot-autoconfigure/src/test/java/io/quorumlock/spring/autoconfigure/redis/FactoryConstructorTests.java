@@ -106,6 +106,12 @@ class FactoryConstructorTests {
 	}
 
 	@Test
+	void proxyForSentinelsStillStarts() {
+		assertWarns("connects to several servers",
+				new ProxyFactory(new LettuceConnectionFactory(Servers.SENTINEL.create())).getProxy());
+	}
+
+	@Test
 	void twoFactoriesLeaveTheLocksOnLocalhost() {
 		assertWarns("cannot tell", new LettuceConnectionFactory("one", 1), new LettuceConnectionFactory("two", 2));
 	}
