@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * answer yet
  * @param connected whether the node is connected and accepts writes
  * @param breaker the state of the circuit breaker
- * @param quarantined whether the node grants no new locks, because it may have lost data, or because another instance uses another server for it
+ * @param quarantined whether the node grants no new locks, because it may have lost data,
+ * or because another instance uses another server for it
  */
 public record NodeStatistics(String name, long answered, Duration answerTime, long failed, long skipped,
 		@Nullable Duration latency, boolean connected, String breaker, boolean quarantined) {

@@ -27,8 +27,12 @@ public class OverloadRules {
 			return Priority.QUERY;
 		}
 		boolean concernsSession = operation instanceof Operation.Renew || operation instanceof Operation.Open
-				|| operation instanceof Operation.Close || operation instanceof Declaration || asksForStatus(operation);
+				|| operation instanceof Operation.Close || accompaniesRenewal(operation);
 		return concernsSession ? Priority.SESSION : Priority.HELD_LEASE;
+	}
+
+	static boolean accompaniesRenewal(Operation operation) {
+		return asksForStatus(operation) || operation instanceof Declaration;
 	}
 
 	static boolean asksForStatus(Operation operation) {
@@ -37,12 +41,12 @@ public class OverloadRules {
 
 	/**
 	 * Returns whether an operation is sent even to a node that seems to be down. Renewals
-	 * are, because the session could expire before the breaker closes. Releases and
-	 * declarations are, because other instances would otherwise have to wait.
+	 * are, because the session could expire before the breaker closes. Releases are,
+	 * because other instances would otherwise have to wait for the lock.
 	 */
 	boolean passesBreaker(Operation operation) {
 		return operation instanceof Operation.Renew || operation instanceof Operation.Release
-				|| operation instanceof Operation.Close || operation instanceof Declaration;
+				|| operation instanceof Operation.Close;
 	}
 
 	/**
