@@ -18,8 +18,8 @@ import io.quorumlock.simulation.NamedQuorum.Server;
  * {@link MovingServerOracle}, it checks that instances which stay on different servers
  * report a conflict (M2), and that all nodes vote again once the names are right (M3).
  * <p>
- * At most one link or one further server is down at a time, so that any two instances
- * read one other node, as the guarantees require.
+ * At most one link or one further server fails at a time, so that any two instances read
+ * one other node, as the guarantees require.
  */
 final class MovingServerHistory {
 
@@ -139,8 +139,8 @@ final class MovingServerHistory {
 		boolean isWhole = this.world.now() >= this.wholeAt;
 		this.world.note(() -> "%s strikes %s and node %d".formatted(fault, instance.process(), other));
 		switch (fault) {
-			case DELAY -> connection.nextDelay = this.random.nextLong(SECOND);
-			case LOSS -> connection.lostRequests = 1;
+			case DELAY -> stumble(() -> connection.nextDelay = this.random.nextLong(SECOND));
+			case LOSS -> stumble(() -> connection.lostRequests = 1);
 			case RESET -> connection.lose(MILLI);
 			case PAUSE -> pause(instance, nanos);
 			case CUT -> outage(isWhole, nanos, () -> connection.cut(true), () -> connection.cut(false));
@@ -153,6 +153,12 @@ final class MovingServerHistory {
 			default -> {
 			}
 		}
+	}
+
+	/** A link that delays or loses a request cannot be read at that moment either. */
+	private void stumble(Runnable fault) {
+		outage(this.world.now() >= this.wholeAt, 0, fault, () -> {
+		});
 	}
 
 	private void outage(boolean isAllowed, long nanos, Runnable begin, Runnable end) {
@@ -223,7 +229,7 @@ final class MovingServerHistory {
 	private void start() {
 		Instance instance = this.fleet.start(this.random.nextBoolean() ? "shop" : "billing");
 		if (this.plan.has(Fault.LOSS)) {
-			any(instance.connections()).lostRequests = this.random.nextInt(4);
+			stumble(() -> any(instance.connections()).lostRequests = this.random.nextInt(4));
 		}
 		for (int name = 0; name < this.plan.names(); name++) {
 			LockName lock = new LockName("name" + name, List.of(), LockScope.GLOBAL);

@@ -1,14 +1,18 @@
 package io.quorumlock.simulation;
 
+import java.util.stream.Stream;
+
 import io.quorumlock.quorum.link.ServerMutant;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 /**
  * Lets the names of the nodes move between servers, also with one rule left out at a
@@ -32,11 +36,20 @@ class MovingServerSimulationTests {
 	}
 
 	@ParameterizedTest
+	@EnumSource
+	void storyBreaksNothing(MovingServerStory story) {
+		assertThat(story.play(new MovingServerHistories())).isGreaterThan(10);
+	}
+
+	@ParameterizedTest
 	@MethodSource("io.quorumlock.quorum.link.ServerMutant#unsafe")
 	@Tag("slow")
 	@Tag("mutant")
 	void mutantIsCaught(ServerMutant mutant) {
-		SimulationTests.requireCaught(mutant.toString(), mutant, 0);
+		if (Stream.of(MovingServerStory.values())
+			.allMatch((story) -> catchThrowableOfType(Violation.class, () -> story.play(mutant)) == null)) {
+			SimulationTests.requireCaught(mutant.toString(), mutant, 0);
+		}
 	}
 
 }

@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.Declaration;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.RedisProcess;
 import io.quorumlock.node.SessionId;
@@ -67,6 +68,8 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 	boolean isDeaf;
 
 	long latency;
+
+	long declarations;
 
 	/** An additional delay of the next message, and how many requests are lost. */
 	long nextDelay;
@@ -170,6 +173,7 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 		operations.stream()
 			.filter(Operation.Open.class::isInstance)
 			.forEach((open) -> this.sessions.put(open.session(), this.process));
+		this.declarations += operations.stream().filter(Declaration.class::isInstance).count();
 		long sentAt = this.server.node.nowMicros();
 		this.pending.add(result);
 		used.submit(operations, (answers) -> {

@@ -118,6 +118,21 @@ class NodeSetConflictTests {
 	}
 
 	@Test
+	void instancesOnDifferentServersReportAConflictUntilOneServerStops() {
+		FaultProxy moving = proxy(0);
+		FaultProxy stale = proxy(0);
+		ConfigurableApplicationContext stays = startAndAwaitNodes("stays", uris("bc") + "," + stale.redisUri());
+		ConfigurableApplicationContext moves = startAndAwaitNodes("moves", uris("bc") + "," + moving.redisUri());
+		moving.redirect(this.servers.server(3).port());
+		moving.reset();
+		awaitHealth(stays, "conflict=This instance and instance moves", "instancesAgree=false", "nodesVoting=2");
+		awaitHealth(moves, "conflict=This instance and instance stays", "instancesAgree=false", "nodesVoting=2");
+		this.servers.server(0).kill();
+		awaitHealth(moves, "nodesVoting=3");
+		assertThat(health(moves)).doesNotContain("conflict=");
+	}
+
+	@Test
 	void fenceWarnsOnceOfInstancesWithoutACommonNode() {
 		PostgresDatabase database = PostgresDatabase.create();
 		this.resources.push(database);

@@ -82,8 +82,9 @@ public enum LockMeters implements MeterDocumentation {
 					+ " is 'closed', 'open' or 'half_open'.",
 			Type.GAUGE, Tag.NODE, Tag.STATE),
 
-	NODE_QUARANTINED("lock.node.quarantined", "1 while the node is quarantined or the instances use different servers for it, and 0 otherwise.", Type.GAUGE,
-			Tag.NODE),
+	NODE_QUARANTINED("lock.node.quarantined",
+			"1 while the node is quarantined or the instances use different servers for it, and 0 otherwise.",
+			Type.GAUGE, Tag.NODE),
 
 	NODE_RESTARTS("lock.node.restarts", "How often the node was quarantined, whatever the cause.", Type.COUNTER,
 			Tag.NODE),

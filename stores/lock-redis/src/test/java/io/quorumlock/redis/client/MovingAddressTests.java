@@ -11,8 +11,10 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeHealth;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.link.ServerAgreement;
 import io.quorumlock.redis.registry.ScriptNodeSetRegistry;
 import io.quorumlock.redis.script.LeaseScript;
+import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
 import io.quorumlock.testkit.RedisServer;
@@ -98,6 +100,19 @@ class MovingAddressTests {
 		assertThat(lease.isHeld()).isTrue();
 		assertThat(incarnation(this.second)).isEqualTo(before);
 		lease.close();
+	}
+
+	@Test
+	void nodeThatCannotBeAWitnessStillVotesAndIsReported() throws InterruptedException {
+		this.second.execute("SET " + LeaseScript.KEY + ":servers foreign");
+		this.third.kill();
+		try (RecordedLog log = new RecordedLog(ServerAgreement.class.getName())) {
+			QuorumLockManager locks = connect("one", this.first.uri(), this.second.uri());
+			locks.acquire(ORDERS.withWaitTime(Duration.ofHours(1))).close();
+			Await.until("it has warned", log::warnings, (lines) -> !lines.isEmpty());
+			assertThat(log.warnings()).singleElement().asString().contains("WRONGTYPE");
+		}
+		assertThat(this.second.execute("STRLEN " + LeaseScript.KEY + ":servers")).isEqualTo(":7");
 	}
 
 	@Test

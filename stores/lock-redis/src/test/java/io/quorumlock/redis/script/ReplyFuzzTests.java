@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -14,9 +16,11 @@ import io.quorumlock.QuarantineCause;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.Declaration;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.MembershipView;
 import io.quorumlock.node.Operation;
+import io.quorumlock.node.RedisProcess;
 import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -86,6 +90,28 @@ class ReplyFuzzTests {
 		assertThat(damagedButRead).isBetween(REPLIES / 400, REPLIES / 5);
 	}
 
+	@Test
+	void rivalsAreReadAsTheyWereSaidOrNotAtAll() {
+		List<Operation> asked = List.of(new Declaration("id", 1, "holder", 30_000, List.of()));
+		int damagedButRead = 0;
+		for (int i = 0; i < REPLIES / 4; i++) {
+			Answer rivals = new Answer.Rivals(Stream.generate(this::anyRival).limit(this.random.nextInt(4)).toList());
+			assertThat(CODEC.decode(asked, List.of(say(rivals))).answer(0)).isEqualTo(rivals);
+			String damaged = this.garbage.damage(say(rivals));
+			if (CODEC.decode(asked, List.of(damaged)) instanceof BatchResult.Answered batch) {
+				damagedButRead++;
+				assertThat(say(batch.answer(0))).isEqualTo(damaged);
+			}
+		}
+		assertThat(damagedButRead).isBetween(1, REPLIES / 4 - 1);
+	}
+
+	private Declaration.Rival anyRival() {
+		return new Declaration.Rival(
+				new RedisProcess(Long.toHexString(this.random.nextLong()), Long.toHexString(this.random.nextLong())),
+				"host " + this.random.nextInt(), this.random.nextLong(100_000), this.random.nextLong(100_000));
+	}
+
 	/** The script says "roll" for the membership view. */
 	private static String word(Answer.Offer offer) {
 		return offer.name().toLowerCase(Locale.ROOT).replace("view", "roll");
@@ -96,6 +122,13 @@ class ReplyFuzzTests {
 		if (answer instanceof Answer.Taken taken) {
 			return "T " + taken.remainingMillis() + " " + taken.token() + " " + taken.highestToken() + " "
 					+ taken.holder();
+		}
+		if (answer instanceof Answer.Rivals found) {
+			return found.rivals()
+				.stream()
+				.map((rival) -> "\n%s %s %d %d %s".formatted(rival.of().identity(), rival.of().run(),
+						rival.silentMillis(), rival.remainingMillis(), rival.holder()))
+				.collect(Collectors.joining("", "D", ""));
 		}
 		if (answer instanceof Answer.Stale stale) {
 			return "S " + stale.highestToken();

@@ -1,0 +1,101 @@
+package io.quorumlock.simulation;
+
+import java.time.Duration;
+
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.link.ServerAgreement;
+import io.quorumlock.simulation.NamedQuorum.Instance;
+import io.quorumlock.simulation.NamedQuorum.Server;
+import io.quorumlock.testing.RecordedLog;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** What the {@link ServerAgreement} tells an operator, and what it costs a lock. */
+class ServerAgreementTests {
+
+	private static final long SECOND = ChangingQuorum.SECOND;
+
+	private final RecordedLog log = new RecordedLog(ServerAgreement.class.getName());
+
+	private final World world = new World(1);
+
+	private final NamedQuorum fleet = new NamedQuorum(this.world, new MovingServerHistories(), Duration.ofMinutes(2));
+
+	private Instance first;
+
+	private Server former;
+
+	@BeforeEach
+	void start() {
+		this.fleet.addNodes(3);
+		this.former = this.fleet.addresses.get(0);
+		this.first = this.fleet.start("shop");
+		this.world.runFor(130 * SECOND);
+		this.fleet.addresses.set(0, this.fleet.newServer());
+	}
+
+	@AfterEach
+	void close() {
+		this.log.close();
+	}
+
+	@Test
+	void lastingConflictIsReportedOnceByEachInstanceAndEndsWithItsRemedy() {
+		Instance second = this.fleet.start("billing");
+		this.world.runFor(50 * SECOND);
+		assertThat(this.log.lines()).isEmpty();
+		this.world.runFor(200 * SECOND);
+		assertThat(this.log.warnings()).hasSize(2).allMatch((line) -> line.contains("'redis-0'"));
+
+		this.fleet.point(0, this.former);
+		this.world.runFor(130 * SECOND);
+		assertThat(this.log.lines()).hasSize(4).last().asString().contains("the same Redis servers again");
+		assertThat(this.first.counts(0) && second.counts(0)).isTrue();
+	}
+
+	@Test
+	void instanceThatHasDiedIsNoConflict() {
+		this.fleet.kill(this.first);
+		Instance successor = this.fleet.start("shop");
+		for (int i = 0; i < 130; i++) {
+			this.world.runFor(SECOND);
+			assertThat(successor.engine().monitor().serverConflict()).isNull();
+		}
+		assertThat(this.log.lines()).isEmpty();
+		assertThat(successor.counts(0)).isTrue();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void locksCauseNoDeclarations(boolean isNodeFrozen) {
+		if (isNodeFrozen) {
+			this.former.host.stop();
+		}
+		takeLocks(500);
+		long before = declarations();
+		takeLocks(1000);
+		// Each node gets one with each heartbeat or probe, which these ten seconds may
+		// include
+		assertThat(declarations() - before).isLessThan(30);
+	}
+
+	private void takeLocks(int count) {
+		for (int i = 0; i < count; i++) {
+			this.first.engine()
+				.acquire(LeaseRequest.of("name" + i), Duration.ZERO,
+						(result) -> ((AcquireResult.Acquired) result).lease().release());
+			this.world.runFor(SECOND / 100);
+		}
+	}
+
+	private long declarations() {
+		return this.first.connections().stream().mapToLong((connection) -> connection.declarations).sum();
+	}
+
+}
