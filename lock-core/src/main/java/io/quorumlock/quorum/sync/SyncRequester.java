@@ -20,10 +20,6 @@ record SyncRequester(VotingNodes nodes) {
 
 	/** Asks one node, and reports once: its answer, or why there is none. */
 	void ask(int node, SyncOperation operation, Consumer<Answer> reply) {
-		if (!this.nodes.servers().acceptsCopies(node)) {
-			this.nodes.thread().timers().execute(() -> reply.accept(new Answer.NotSent("the server is disputed")));
-			return;
-		}
 		NodeResultCollector<Answer> first = new NodeResultCollector<>(1,
 				(answers) -> reply.accept(Objects.requireNonNull(answers.get(0))));
 		Timers.Timer timeout = this.nodes.thread()

@@ -43,7 +43,7 @@ class WaitRulesTests {
 	/** The methods that only the threads of a store or of the events call. */
 	private static final List<String> ON_OWN_THREADS = List.of("EngineLoop.runInline", "Timers.runInline",
 			"LockEventPublisher.run", "EtcdCluster.await", "Probes.awaitResult", "EtcdWatchStream.follow",
-			"HttpTransport.send");
+			"MemberClient.send", "MemberClient.lookUp");
 
 	private static final Pattern HIDDEN_FUTURES = Pattern.compile("""
 			java.net.http.HttpClient.send | java.util.concurrent.ForkJoin\\w+.(invoke|quietly|help|await).*
