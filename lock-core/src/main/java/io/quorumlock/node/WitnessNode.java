@@ -21,4 +21,22 @@ public interface WitnessNode extends LeaseNode {
 	 */
 	void lookUpAgain();
 
+	/**
+	 * Sets the condition under which the node leaves a server that still works. Any
+	 * thread may call this, at most once.
+	 */
+	void leaveOnlyIf(Departure condition);
+
+	/** The condition for leaving a server that still works. */
+	@FunctionalInterface
+	interface Departure {
+
+		/**
+		 * Returns whether the node may leave its server now.
+		 * @param haveOthersMoved whether the address of a further node has moved too
+		 */
+		boolean isAllowed(boolean haveOthersMoved);
+
+	}
+
 }

@@ -80,6 +80,8 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 	Runnable afterConnecting = () -> {
 	};
 
+	private Departure departure;
+
 	private Runnable onConnected = () -> {
 	};
 
@@ -207,10 +209,20 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 	public void lookUpAgain() {
 		if (this.open != null && this.world.now() - this.lookedUpAt >= LOOK_UP_PAUSE) {
 			this.lookedUpAt = this.world.now();
-			if (this.address != this.server && !this.address.host.isDown()) {
-				lose(0);
-			}
+			SimulatedConnection checked = this.open;
+			// The second connection takes a few round trips
+			this.client.schedule(4 * this.latency, () -> {
+				if (checked == this.open && this.address != this.server && !this.address.host.isDown()
+						&& this.departure.isAllowed(false)) {
+					lose(0);
+				}
+			});
 		}
+	}
+
+	@Override
+	public void leaveOnlyIf(Departure condition) {
+		this.departure = condition;
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package io.quorumlock.simulation;
 
 import java.time.Duration;
+import java.util.List;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -69,6 +70,32 @@ class ServerAgreementTests {
 		}
 		assertThat(this.log.lines()).isEmpty();
 		assertThat(successor.counts(0)).isTrue();
+	}
+
+	@Test
+	void instanceThatHasLostTheFormerServerIsInNoConflict() {
+		this.fleet.crash(this.former, 0);
+		Instance second = this.fleet.start("shop");
+		this.world.runFor(10 * SECOND);
+		assertThat(second.counts(0)).isFalse();
+		assertThat(this.first.engine().monitor().serverConflict()).isNull();
+		assertThat(second.engine().monitor().serverConflict()).isNull();
+	}
+
+	@Test
+	void instanceKeepsTheServersWithTheStateWhileTwoNamesAreWrong() {
+		List<Server> right = this.first.connections().stream().map((connection) -> connection.server).toList();
+		this.fleet.point(0, this.fleet.addresses.get(0));
+		this.fleet.point(1, this.fleet.newServer());
+		Instance misled = this.fleet.start("shop");
+		this.world.runFor(200 * SECOND);
+		assertThat(this.first.connections()).extracting((connection) -> connection.server).isEqualTo(right);
+
+		this.fleet.point(0, right.get(0));
+		this.fleet.point(1, right.get(1));
+		this.world.runFor(130 * SECOND);
+		assertThat(misled.connections()).extracting((connection) -> connection.server).isEqualTo(right);
+		assertThat(this.first.counts(0) && this.first.counts(1)).isTrue();
 	}
 
 	@ParameterizedTest

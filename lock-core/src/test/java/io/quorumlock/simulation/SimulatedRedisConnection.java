@@ -41,6 +41,10 @@ class SimulatedRedisConnection extends SimulatedConnection implements SyncableNo
 	}
 
 	@Override
+	public void leaveOnlyIf(Departure condition) {
+	}
+
+	@Override
 	public void watchNodeSets(BiConsumer<PeerNodeSet, List<PeerNodeSet>> listener) {
 		// All instances have the same nodes
 	}

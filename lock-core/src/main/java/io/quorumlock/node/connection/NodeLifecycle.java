@@ -167,6 +167,21 @@ public final class NodeLifecycle {
 	}
 
 	/**
+	 * Records that the node has left a server that works, in order to follow its address.
+	 */
+	public void moving() {
+		if (isClosed()) {
+			return;
+		}
+		this.problem = NodeProblem.unreachable("its address leads to another server now");
+		this.state = State.DISCONNECTED;
+		this.logger.atInfo()
+			.addKeyValue("node", this.node)
+			.log("The address of the lock store '{}' leads to another server now, so this instance reconnects",
+					this.node);
+	}
+
+	/**
 	 * Lets the caller of {@link #start} continue. Record the outcome of the attempt
 	 * first, because that caller reads the status.
 	 */

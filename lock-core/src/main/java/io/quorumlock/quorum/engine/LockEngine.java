@@ -135,6 +135,7 @@ public class LockEngine {
 		this.shutdown = new EngineShutdown(this.nodes, log, this.acquisitions, this.groups, this.rollCall);
 		this.sync = new StateSync(nodes, this.nodes, settings.namespace(), createSyncRules(), entropy);
 		this.monitor = new LockMonitor(this, this.events, this.queues, this.nodes, this.groups, this.sync);
+		ServerDeparture.guard(nodes, this.nodes, this.sync, this.groups);
 		this.thread.run(this.sync::start);
 		this.nodes.guard().onRestart(this.groups::renew);
 		for (int i = 0; i < nodes.size(); i++) {

@@ -76,6 +76,13 @@ public final class LeaseGroups implements InstanceHoldings {
 		return () -> countsFormerVote(node) || !open.stream().allMatch(Session::isEnded);
 	}
 
+	/** Returns whether a lease would lose its quorum without the vote of a node. */
+	public boolean needsVoteOf(int node) {
+		return all().anyMatch((group) -> group.voterSets()
+			.stream()
+			.anyMatch((voters) -> !voters.isEmpty() && voters.votesWithout(1 << node) < group.nodes().quorum()));
+	}
+
 	/** Returns whether a lock is held, or must stay taken. */
 	public boolean keepsLocks() {
 		return all().anyMatch(LeaseGroup::keepsLocks);

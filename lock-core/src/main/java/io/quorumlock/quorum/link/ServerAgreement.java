@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntConsumer;
 
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Answer;
@@ -73,7 +72,7 @@ public final class ServerAgreement {
 	/** The nodes for which a running instance has another server, as a bit set. */
 	private int contested;
 
-	private IntConsumer onUncontested = (node) -> {
+	private Runnable onContestChanged = () -> {
 	};
 
 	private volatile @Nullable String conflict;
@@ -175,7 +174,7 @@ public final class ServerAgreement {
 		return witnessed != null && witnessed.isDisputed();
 	}
 
-	/** Returns whether the saved state may be copied to a node and from it. */
+	/** Returns whether the saved state may be copied to a node. */
 	public boolean acceptsCopies(int node) {
 		WitnessedNode witnessed = this.nodes.get(node);
 		return witnessed == null || (!witnessed.isUnheard() && !isContested(node));
@@ -187,17 +186,20 @@ public final class ServerAgreement {
 	}
 
 	/**
-	 * Sets the listener for a node that is no longer {@linkplain #isContested contested}.
+	 * Sets the listener for each change of the {@linkplain #isContested contested} nodes.
 	 */
-	public void onUncontested(IntConsumer listener) {
-		this.onUncontested = listener;
+	public void onContestChanged(Runnable listener) {
+		this.onContestChanged = listener;
 	}
 
-	/** Says why a node is disputed, or returns an empty string if it is not. */
-	public String describe(int node) {
+	/**
+	 * Says why a node is disputed, or returns an empty string if there is nothing to say.
+	 * @param isQuarantined whether a quarantine already explains a dispute that will pass
+	 */
+	String describe(int node, boolean isQuarantined) {
 		WitnessedNode witnessed = this.nodes.get(node);
 		Dispute dispute = (witnessed != null) ? witnessed.dispute() : null;
-		return (dispute != null) ? dispute.reason() : "";
+		return (dispute != null && (dispute.isConflict() || !isQuarantined)) ? dispute.reason() : "";
 	}
 
 	/**
@@ -213,10 +215,9 @@ public final class ServerAgreement {
 		int before = this.contested;
 		this.contested = 0;
 		this.nodes.forEach((node, witnessed) -> this.contested |= witnessed.hasRunningRival() ? 1 << node : 0);
-		this.nodes.keySet()
-			.stream()
-			.filter((node) -> (before & ~this.contested & 1 << node) != 0)
-			.forEach(this.onUncontested::accept);
+		if (this.contested != before) {
+			this.onContestChanged.run();
+		}
 		List<Dispute> disputes = this.nodes.values()
 			.stream()
 			.map(WitnessedNode::dispute)

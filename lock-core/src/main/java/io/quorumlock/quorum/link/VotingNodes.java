@@ -82,7 +82,7 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 	 */
 	public String describe(int node) {
 		String quarantine = this.guard.describe(node);
-		String dispute = this.servers.describe(node);
+		String dispute = this.servers.describe(node, this.guard.isQuarantined(node));
 		return (quarantine.isEmpty() || dispute.isEmpty()) ? quarantine + dispute : quarantine + "; " + dispute;
 	}
 

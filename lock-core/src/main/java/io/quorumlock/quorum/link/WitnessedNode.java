@@ -208,14 +208,19 @@ final class WitnessedNode {
 		return report.isFresh() && report.connectedAt() - this.disputedAt > 0;
 	}
 
-	/** Returns the dispute about this node, or {@code null} if there is none. */
+	/**
+	 * Returns the dispute about this node, or {@code null} if there is none, or if this
+	 * instance has no connection and so has no part in it.
+	 */
 	@Nullable Dispute dispute() {
-		return this.reports.values()
-			.stream()
-			.max(Comparator.comparingLong((report) -> report.connectedAt() - this.disputedAt))
-			.map((report) -> new Dispute(this.link.name(), report.rival().holder(), hasStayed(report),
-					millisSince(this.disputedAt)))
-			.orElse(null);
+		RedisProcess connected = this.node.process();
+		return (connected == null) ? null
+				: this.reports.values()
+					.stream()
+					.max(Comparator.comparingLong((report) -> report.connectedAt() - this.disputedAt))
+					.map((report) -> new Dispute(this.link.name(), connected.run(), report.rival().holder(),
+							hasStayed(report), millisSince(this.disputedAt)))
+					.orElse(null);
 	}
 
 	private long millisSince(long nanos) {

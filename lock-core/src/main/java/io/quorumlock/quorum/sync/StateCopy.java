@@ -146,11 +146,28 @@ final class StateCopy {
 			write(position + 1, latest);
 			return;
 		}
+		if (!this.requester.nodes().servers().acceptsCopies(nodeAt(position))) {
+			withhold(position, latest);
+			return;
+		}
 		long nodeMillis = latest.isEmpty() ? 0 : this.pages.get(position).nodeMillis();
 		ask(position, new SyncOperation.Merge(lacking, nodeMillis), (done) -> {
 			this.copies += lacking.values().size();
 			write(position + 1, latest);
 		});
+	}
+
+	/**
+	 * Leaves out a node for which instances have different servers. A server that is in
+	 * sync lacks only what a quorum of the others has, so the pass can go on without it.
+	 */
+	private void withhold(int position, Map<String, Answer.Saved> latest) {
+		if (this.rules.isInSync(this.view.source(nodeAt(position)).orElseThrow(), this.view)) {
+			write(position + 1, latest);
+		}
+		else {
+			this.thread.schedule(RETRY_NANOS, this::run);
+		}
 	}
 
 	private SavedState lackedBy(int position, Map<String, Answer.Saved> latest) {

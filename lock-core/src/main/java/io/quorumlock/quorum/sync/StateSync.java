@@ -100,7 +100,10 @@ public final class StateSync {
 			this.tracker.heard(node, status.incarnation());
 			checkSoonIfNeeded();
 		});
-		this.nodes.servers().onUncontested(this::connected);
+		this.nodes.servers().onContestChanged(() -> {
+			this.tracker.publish();
+			checkSoonIfNeeded();
+		});
 		IntStream.range(0, this.nodes.size())
 			.forEach((node) -> this.nodes.link(node)
 				.accompanyHealthChecks(new SyncOperation.ReadRecord(this.namespace), (answer) -> read(node, answer)));
@@ -131,6 +134,14 @@ public final class StateSync {
 	 */
 	public Map<String, NodeSyncStatus> status() {
 		return this.tracker.status();
+	}
+
+	/**
+	 * Returns whether a node is known to have all the saved state that it should. That is
+	 * assumed unless the store is a Redis quorum.
+	 */
+	public boolean hasState(int node) {
+		return !this.applies || this.tracker.isInSync(node);
 	}
 
 	/** Stops copying, and leaves the rest to another instance. */

@@ -55,8 +55,23 @@ final class SyncTracker {
 				TimeUnit.MILLISECONDS.toMicros(nodes.guard().statusQuery().guardMillis()));
 	}
 
+	/**
+	 * Returns the nodes. One that needs the state but must not get it counts as silent.
+	 */
 	SyncView view() {
-		return new SyncView(this.names, this.nodes.quorum(), List.copyOf(this.readings.values()));
+		return new SyncView(this.names, this.nodes.quorum(),
+				this.readings.values().stream().filter((each) -> !isLeftOut(each.node())).toList());
+	}
+
+	private boolean isLeftOut(int node) {
+		return this.nodes.servers().isContested(node) && !isInSync(node);
+	}
+
+	/** Returns whether the server that this instance has for a node is in sync. */
+	boolean isInSync(int node) {
+		NodeReading reading = this.readings.get(node);
+		return reading != null && this.rules.isInSync(reading,
+				new SyncView(this.names, this.nodes.quorum(), List.copyOf(this.readings.values())));
 	}
 
 	/** Returns the status of each node by its name. Any thread may call this method. */
@@ -116,8 +131,10 @@ final class SyncTracker {
 		publish();
 	}
 
-	private void publish() {
+	/** Updates the status of the nodes. */
+	void publish() {
 		SyncView view = view();
+		this.readings.keySet().stream().filter(this::isLeftOut).forEach(this.absentees::add);
 		boolean areInSync = areInSync(view);
 		if (areInSync) {
 			this.absentees.clear();

@@ -2,20 +2,24 @@ package io.quorumlock.redis.connection;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.quorumlock.node.WitnessNode.Departure;
 import io.quorumlock.redis.script.ServerInfo;
+import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a node's connection if the node's address has moved to another server. An open
+ * Lets a node follow its address to another server, if the engine allows that. An open
  * connection stays with its server, so this class asks through a second connection which
  * server is behind the address now. That also works behind a proxy. Used on the engine's
  * thread only.
@@ -33,7 +37,9 @@ final class AddressCheck {
 
 	private static final Duration FOLLOW_UP_PAUSE = Duration.ofSeconds(10);
 
-	private static final String UNKNOWN = "";
+	private final String node;
+
+	private final RedisNodeSettings settings;
 
 	private final LoginResolver login;
 
@@ -42,6 +48,10 @@ final class AddressCheck {
 	private final Timers thread;
 
 	private final Supplier<List<AddressCheck>> listed;
+
+	private final Consumer<NodeConnection> leave;
+
+	private volatile Departure departure = (haveOthersMoved) -> false;
 
 	private @Nullable NodeConnection connection;
 
@@ -54,8 +64,13 @@ final class AddressCheck {
 	/**
 	 * Creates the check of one node.
 	 * @param listed supplies the checks of the other nodes of the quorum
+	 * @param leave replaces a connection whose address has moved
 	 */
-	AddressCheck(LoginResolver login, RedisClient client, Timers thread, Supplier<List<AddressCheck>> listed) {
+	AddressCheck(String node, RedisNodeSettings settings, LoginResolver login, RedisClient client, Timers thread,
+			Supplier<List<AddressCheck>> listed, Consumer<NodeConnection> leave) {
+		this.node = node;
+		this.settings = settings;
+		this.leave = leave;
 		this.login = login;
 		this.client = client;
 		this.thread = thread;
@@ -96,6 +111,10 @@ final class AddressCheck {
 		}
 	}
 
+	void leaveOnlyIf(Departure condition) {
+		this.departure = condition;
+	}
+
 	/** Checks the address, unless that has just been done. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	void run() {
@@ -104,51 +123,74 @@ final class AddressCheck {
 			return;
 		}
 		this.isChecking = true;
-		findServer()
-			.thenCompose((found) -> (found.equals(UNKNOWN) || found.equals(current.run()))
-					? CompletableFuture.completedFuture(true) : isListedElsewhere(current.run()))
-			.whenComplete((stays, failure) -> {
+		findServer().thenCompose((own) -> own.isAnother() ? findOthers().thenApply((others) -> mayLeave(own, others))
+				: CompletableFuture.completedFuture(false))
+			.whenComplete((leaves, failure) -> {
 				this.isChecking = false;
 				pause();
-				if (failure == null && !stays && current == this.connection) {
-					current.end("its address now leads to another server");
+				if (failure == null && leaves && current == this.connection) {
+					this.leave.accept(current);
 				}
 			});
 	}
 
-	/**
-	 * Finds out whether the address of another node leads to a server. Two nodes have
-	 * then exchanged their servers, and leaving this one would only lose its votes.
-	 */
-	private CompletionStage<Boolean> isListedElsewhere(String run) {
-		CompletionStage<Boolean> isListed = CompletableFuture.completedFuture(false);
-		for (AddressCheck other : this.listed.get()) {
-			isListed = isListed.thenCombine(other.findServer(), (before, found) -> before || found.equals(run));
+	/** Throws an exception if the library would refuse the server that was found. */
+	private boolean mayLeave(Finding own, List<Finding> others) {
+		// If two nodes have exchanged their servers, neither has moved
+		List<String> listed = Stream.concat(Stream.of(own), others.stream()).map(Finding::run).toList();
+		Predicate<Finding> hasMoved = (each) -> each.isAnother() && !listed.contains(each.connectedTo());
+		if (!hasMoved.test(own) || !this.departure.isAllowed(others.stream().anyMatch(hasMoved))) {
+			return false;
 		}
-		return isListed;
+		own.server().requireFit(this.node, this.settings);
+		return true;
 	}
 
-	/** Returns the run id of the primary behind the address, or {@link #UNKNOWN}. */
-	private CompletionStage<String> findServer() {
+	private CompletionStage<List<Finding>> findOthers() {
+		CompletionStage<List<Finding>> all = CompletableFuture.completedFuture(List.of());
+		for (AddressCheck other : this.listed.get()) {
+			all = all.thenCombine(other.findServer(),
+					(before, found) -> Stream.concat(before.stream(), Stream.of(found)).toList());
+		}
+		return all;
+	}
+
+	private CompletionStage<Finding> findServer() {
+		String connectedTo = (this.connection != null) ? this.connection.run() : "";
 		return CompletableFuture.completedFuture(this.login)
 			.thenCompose((resolver) -> resolver.prepareListed(this.client))
 			.thenCompose((uri) -> this.thread.bring(this.client.connectPubSubAsync(StringCodec.UTF8, uri)))
-			.thenCompose(this::askForRun)
-			.exceptionally((failure) -> UNKNOWN);
+			.thenCompose(this::askForInfo)
+			.exceptionally((failure) -> "")
+			.thenApply((info) -> new Finding(connectedTo, ServerInfo.parse(info)));
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private CompletionStage<String> askForRun(StatefulRedisPubSubConnection<String, String> opened) {
+	private CompletionStage<String> askForInfo(StatefulRedisPubSubConnection<String, String> opened) {
 		Timers.Timer timeout = this.thread.schedule(this.login.limit().toNanos(),
 				() -> LettuceConnections.close(opened));
 		return this.thread.bring(opened.async().info()).whenComplete((info, failure) -> {
 			timeout.cancel();
 			LettuceConnections.close(opened);
-		}).thenApply((info) -> {
-			Map<String, String> server = ServerInfo.parse(info).values();
-			// After a failover, the address may still lead to the former primary
-			return "master".equals(server.get("role")) ? server.getOrDefault("run_id", UNKNOWN) : UNKNOWN;
 		});
+	}
+
+	/**
+	 * What is behind the address of a node.
+	 *
+	 * @param connectedTo the run id of the node's server, or an empty string
+	 * @param server has no values if nothing has answered
+	 */
+	private record Finding(String connectedTo, ServerInfo server) {
+
+		String run() {
+			return this.server.values().getOrDefault("run_id", "");
+		}
+
+		boolean isAnother() {
+			return !run().isEmpty() && !this.connectedTo.isEmpty() && !run().equals(this.connectedTo);
+		}
+
 	}
 
 }

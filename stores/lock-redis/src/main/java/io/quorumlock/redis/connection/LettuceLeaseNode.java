@@ -137,8 +137,8 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 		this.subscriptions = new Subscriptions(this.name, key, client, this.login, settings, this.thread,
 				this.failures);
 		this.sentinels = new SentinelFailoverListener(uris.get(0), client, settings, timers, new Failovers());
-		this.addressCheck = new AddressCheck(this.login, client, timers,
-				() -> this.others.values().stream().map((other) -> other.addressCheck).toList());
+		this.addressCheck = new AddressCheck(name, settings, this.login, client, timers,
+				() -> this.others.values().stream().map((other) -> other.addressCheck).toList(), this::move);
 	}
 
 	/** Tells this node about all nodes of its quorum, before any of them is started. */
@@ -223,6 +223,11 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	@Override
 	public void lookUpAgain() {
 		this.addressCheck.run();
+	}
+
+	@Override
+	public void leaveOnlyIf(Departure condition) {
+		this.addressCheck.leaveOnlyIf(condition);
 	}
 
 	@Override
@@ -350,11 +355,25 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 			failed(reason, failure);
 		}
 		else if (former == this.connection) {
-			this.connection = null;
-			this.addressCheck.stop();
-			this.subscriptions.serverLost();
+			dropConnection();
 			disconnected(reason);
 		}
+	}
+
+	private void move(NodeConnection former) {
+		if (!this.connecting) {
+			former.close();
+			dropConnection();
+			this.servers.release(this.name);
+			this.lifecycle.moving();
+			connect();
+		}
+	}
+
+	private void dropConnection() {
+		this.connection = null;
+		this.addressCheck.stop();
+		this.subscriptions.serverLost();
 	}
 
 	private void failed(NodeProblem reason, @Nullable Throwable failure) {

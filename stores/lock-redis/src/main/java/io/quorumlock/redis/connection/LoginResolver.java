@@ -62,6 +62,9 @@ final class LoginResolver {
 	 */
 	private @Nullable RedisURI target;
 
+	/** Whether the target is the address of another node. */
+	private boolean isBorrowed;
+
 	private int redirections;
 
 	/** The nodes whose addresses have been tried since the node's own address was. */
@@ -126,6 +129,7 @@ final class LoginResolver {
 			return false;
 		}
 		this.target = other.uris.get(0);
+		this.isBorrowed = true;
 		return true;
 	}
 
@@ -147,6 +151,7 @@ final class LoginResolver {
 		Matcher moved = MOVED.matcher(answer(failure));
 		if (moved.matches() && ++this.redirections <= MAX_REDIRECTIONS) {
 			RedisURI from = uri();
+			this.isBorrowed = false;
 			// A redirection without a host refers to the host that was asked
 			String host = (moved.group(1).length() > 1) ? moved.group(1) : from.getHost();
 			this.target = RedisURI.builder(from).withHost(host).withPort(Integer.parseInt(moved.group(2))).build();
@@ -175,17 +180,22 @@ final class LoginResolver {
 	}
 
 	/**
-	 * Adds the address to a problem with TLS, if the name of the node does not tell it.
+	 * Adds the address to a problem with TLS or with the address of another node, if the
+	 * name of the node does not tell it.
 	 * @param address where the attempt has led, if that is known
 	 */
 	NodeProblem locate(NodeProblem problem, @Nullable SocketAddress address) {
+		if (this.target != null && this.isBorrowed) {
+			return new NodeProblem(problem.kind(), "two nodes have exchanged their servers, and the server that fails "
+					+ "is the one at " + this.target.getHost() + ":" + this.target.getPort() + ": " + problem.reason());
+		}
 		boolean isElsewhere = this.target != null || this.place > 0 || hasSentinels();
 		if (problem.kind() != Kind.TLS || !isElsewhere || !(address instanceof InetSocketAddress host)) {
 			return problem;
 		}
 		return new NodeProblem(Kind.TLS,
 				"at " + host.getHostString() + ":" + host.getPort()
-						+ ((this.redirections > 0) ? ", to which the Redis Cluster has redirected" : "") + ": "
+						+ ((this.target != null) ? ", to which the Redis Cluster has redirected" : "") + ": "
 						+ problem.reason());
 	}
 

@@ -72,9 +72,10 @@ public final class ServerIdentityTracker {
 		String other = this.nodes.putIfAbsent(run, node);
 		if (other != null && !other.equals(node)) {
 			this.duplicates.put(node, other);
-			throw new UnfitServerException(NodeProblem.Kind.DUPLICATE, "it is the same server as " + other
-					+ ", and a server votes only once; unless DNS is only out of date, "
-					+ "remove one of the two from lock.nodes");
+			throw new UnfitServerException(NodeProblem.Kind.DUPLICATE,
+					"it is the same server as " + other
+							+ ", and a server votes only once; unless DNS is only out of date, "
+							+ "remove one of the two from lock.nodes");
 		}
 	}
 

@@ -14,6 +14,7 @@ import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.link.ServerAgreement;
 import io.quorumlock.redis.registry.ScriptNodeSetRegistry;
 import io.quorumlock.redis.script.LeaseScript;
+import io.quorumlock.status.NodeSyncStatus;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
@@ -21,6 +22,8 @@ import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -99,6 +102,10 @@ class MovingAddressTests {
 				(nodes) -> nodes.stream().allMatch(NodeHealth::up) && !identity(this.first).equals("+"));
 		assertThat(lease.isHeld()).isTrue();
 		assertThat(incarnation(this.second)).isEqualTo(before);
+
+		this.first.kill();
+		Await.sparinglyUntil("health names the address of the server that is down", () -> nodes(locks).get(1).detail(),
+				(detail) -> detail.contains("the one at 127.0.0.1:" + one.port()));
 		lease.close();
 	}
 
@@ -144,6 +151,45 @@ class MovingAddressTests {
 		Await.until("the instance is back", () -> identity(this.first), identity(stranger)::equals);
 	}
 
+	@ParameterizedTest
+	@EnumSource
+	@Tag("slow")
+	void instanceStaysWithAServerThatWorksIfLeavingWouldDoHarm(Harm harm) throws Exception {
+		FaultProxy one = address(this.first);
+		FaultProxy other = address(this.second);
+		QuorumLockManager locks = connect("one", one.redisUri(), other.redisUri());
+		Await.sparinglyUntil("the nodes are in sync", () -> nodes(locks).size() == 3
+				&& locks.engine().monitor().syncStatus().values().stream().allMatch(NodeSyncStatus::inSync));
+		RedisServer next = open((harm == Harm.NEXT_SERVER_IS_UNFIT)
+				? RedisServer.start("--maxmemory", "100mb", "--maxmemory-policy", "allkeys-lru") : RedisServer.start());
+		one.redirect(next.port());
+		switch (harm) {
+			case ANOTHER_NODE_IS_DOWN -> {
+				other.refuse();
+				Await.sparinglyUntil("the node is down", () -> !nodes(locks).get(1).up());
+			}
+			case ANOTHER_NAME_HAS_MOVED -> other.redirect(open(RedisServer.start()).port());
+			default -> {
+			}
+		}
+		// It does not use the first server, so the running instance checks that address
+		FaultProxy nowhere = address(this.first);
+		nowhere.refuse();
+		connect("later", nowhere.redisUri(), this.second.uri());
+
+		Await.until("the address has been checked twice", () -> logins(next) >= 2);
+		assertThat(identity(next)).isEqualTo("+");
+		assertThat(nodes(locks).get(0).voting()).isTrue();
+	}
+
+	private static int logins(RedisServer server) {
+		return Integer.parseInt(
+				server
+					.execute("EVAL \"return tonumber(string.match(redis.call('INFO', 'commandstats'), "
+							+ "'cmdstat_hello:calls=(%d+)') or 0)\" 0")
+					.substring(1));
+	}
+
 	private QuorumLockManager connect(String instance, String one, String other) {
 		return open(PatientNodes.locks(instance, List.of(one, other, this.third.uri())).connect());
 	}
@@ -176,6 +222,12 @@ class MovingAddressTests {
 					.execute("EVAL \"return tonumber(string.match(redis.call('HGET', '" + LeaseScript.KEY
 							+ "', 'node'), '%d+'))\" 0")
 					.substring(1));
+	}
+
+	enum Harm {
+
+		NEXT_SERVER_IS_UNFIT, ANOTHER_NODE_IS_DOWN, ANOTHER_NAME_HAS_MOVED
+
 	}
 
 }
