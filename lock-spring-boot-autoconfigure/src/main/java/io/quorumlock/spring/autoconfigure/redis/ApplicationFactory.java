@@ -2,13 +2,19 @@ package io.quorumlock.spring.autoconfigure.redis;
 
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.stream.Stream;
 
 import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisClient;
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
+import io.quorumlock.redis.script.ServerInfo;
 import io.quorumlock.spring.autoconfigure.redis.ClientSettings.Tls;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
@@ -26,6 +32,7 @@ import org.springframework.boot.ssl.SslBundle;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.data.redis.connection.RedisClusterConfiguration;
 import org.springframework.data.redis.connection.RedisConfiguration;
+import org.springframework.data.redis.connection.RedisConnection;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
 import org.springframework.data.redis.connection.RedisSentinelConfiguration;
 import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
@@ -36,9 +43,9 @@ import org.springframework.data.redis.connection.lettuce.RedisCredentialsProvide
 import org.springframework.util.StringUtils;
 
 /**
- * A connection factory of the application, with the servers that it names. Only its
- * configuration is read, so the factory need not be started, and may stop before the last
- * lock is released.
+ * A connection factory of the application, with the servers that it names. The locks use
+ * only its configuration, so the factory need not be started, and may stop before the
+ * last lock is released.
  */
 record ApplicationFactory(Object factory, RedisConfiguration servers) {
 
@@ -139,7 +146,7 @@ record ApplicationFactory(Object factory, RedisConfiguration servers) {
 	 * port, as with a Unix socket.
 	 */
 	@Nullable Node node() {
-		List<String> addresses = addresses(this.servers).toList();
+		List<String> addresses = addresses();
 		if (addresses.isEmpty() || !(this.servers instanceof RedisConfiguration.WithAuthentication login)) {
 			return null;
 		}
@@ -149,6 +156,43 @@ record ApplicationFactory(Object factory, RedisConfiguration servers) {
 				RedisConfiguration.getDatabaseOrElse(this.servers, () -> 0), login.getUsername(),
 				login.getPassword().map(String::new).orElse(null), usesTls() ? SslBundle.systemDefault() : null, null,
 				addresses.subList(1, addresses.size()));
+	}
+
+	/** Returns the host and port of each server that the factory lists. */
+	List<String> addresses() {
+		return addresses(this.servers).toList();
+	}
+
+	/**
+	 * Asks one of the listed servers about itself, with the client of the application.
+	 * This blocks, and fails if the factory has not been started.
+	 */
+	ServerInfo readInfo(String address) {
+		if (this.factory instanceof LettuceConnectionFactory lettuce) {
+			// With ReadFrom, a connection of the factory would send INFO to a replica
+			try (StatefulRedisConnection<String, String> connection = ((RedisClient) lettuce.getRequiredNativeClient())
+				.connect(uri(address, lettuce.getClientConfiguration()))) {
+				return ServerInfo.parse(connection.sync().info());
+			}
+		}
+		try (RedisConnection connection = ((RedisConnectionFactory) this.factory).getConnection()) {
+			Map<String, String> values = new HashMap<>();
+			Objects.requireNonNull(connection.serverCommands().info())
+				.forEach((key, value) -> values.put(key.toString(), value.toString()));
+			return new ServerInfo(values);
+		}
+	}
+
+	private RedisURI uri(String address, LettuceClientConfiguration client) {
+		int colon = address.lastIndexOf(':');
+		return RedisURI.Builder.redis(address.substring(0, colon), Integer.parseInt(address.substring(colon + 1)))
+			.withSsl(client.isUseSsl())
+			.withVerifyPeer(client.getVerifyMode())
+			.withStartTls(client.isStartTls())
+			.withAuthentication(Objects.requireNonNull(client.getRedisCredentialsProviderFactory()
+				.orElse(FIXED_PASSWORDS)
+				.createCredentialsProvider(this.servers)))
+			.build();
 	}
 
 	private boolean usesTls() {

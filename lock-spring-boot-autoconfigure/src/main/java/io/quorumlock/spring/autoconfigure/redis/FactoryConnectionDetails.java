@@ -1,14 +1,18 @@
 package io.quorumlock.spring.autoconfigure.redis;
 
 import java.util.List;
+import java.util.concurrent.Executor;
 
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
+import io.quorumlock.spring.boot.MovedType;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.data.redis.connection.RedisConnectionFactory;
+import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
 
 /**
  * Takes the Redis server from a connection factory that the application defines in code,
@@ -24,11 +28,12 @@ record FactoryConnectionDetails(LockConnectionDetails.Node node) implements Lock
 	 * Returns the details from the properties, unless they are just the default address
 	 * and the application's connection factory names another server that the library can
 	 * use.
+	 * @param executor runs the requests to the servers of the factory
 	 * @throws InvalidLockPropertyException if the factory connects to Sentinel or to a
 	 * Redis Cluster
 	 */
 	static LockConnectionDetails choose(LockConnectionDetails details, ObjectProvider<RedisConnectionFactory> factories,
-			boolean allowFailover) {
+			boolean allowFailover, Executor executor) {
 		if (!isDefault(details.getNodes().get(0)) || details.areStartedForApplication()
 				|| factories.stream().findAny().isEmpty()) {
 			return details;
@@ -46,7 +51,7 @@ record FactoryConnectionDetails(LockConnectionDetails.Node node) implements Lock
 			return details;
 		}
 		Node node = (factory != null) ? factory.node() : null;
-		if (node == null) {
+		if (factory == null || node == null) {
 			if (factories.stream().noneMatch(RedissonServerCheck::covers)) {
 				warnOfDefault("the library cannot tell which host and port the application's RedisConnectionFactory "
 						+ "connects to", "Set 'lock.nodes' to the server that all instances share");
@@ -61,7 +66,31 @@ record FactoryConnectionDetails(LockConnectionDetails.Node node) implements Lock
 							+ "Redis servers in 'lock.nodes'");
 			return details;
 		}
-		return isDefault(node) ? details : new FactoryConnectionDetails(node);
+		if (isDefault(node)) {
+			return details;
+		}
+		String refusal = wasFollowedBefore(bean) ? null
+				: FactoryServerCheck.findRefusal(factory, allowFailover, executor);
+		if (refusal != null) {
+			warnOfDefault(
+					"the library cannot use " + node.name() + ", the server of the application's "
+							+ "RedisConnectionFactory (" + refusal + ")",
+					"Before you correct that, set 'lock.nodes=redis://localhost:6379' on all instances, or stop them "
+							+ "all. Otherwise, an instance that starts later takes its locks on the corrected "
+							+ "server, and does not exclude the running ones");
+			return details;
+		}
+		return new FactoryConnectionDetails(node);
+	}
+
+	/**
+	 * Returns whether earlier versions have kept the locks on the server of the factory.
+	 * Instances may hold locks there, so no instance may turn to {@code localhost}.
+	 */
+	private static boolean wasFollowedBefore(@Nullable Object bean) {
+		return bean != null
+				&& MovedType.get(bean, "getStandaloneConfiguration") instanceof RedisStandaloneConfiguration server
+				&& !DEFAULT.name().equals(server.getHostName() + ":" + server.getPort());
 	}
 
 	private static boolean isDefault(Node node) {

@@ -108,14 +108,14 @@ public final class RedisLockAutoConfiguration {
 		LockConnectionDetails lockConnectionDetails(LockProperties properties, RedisLockProperties redis,
 				ObjectProvider<LockNodeConnectionDetails> services, ObjectProvider<SslBundles> bundles,
 				ConfigurableListableBeanFactory beans, ObjectProvider<RedisConnectionFactory> factories,
-				Environment environment) {
+				ObjectProvider<CallbackThreads> callbacks, Environment environment) {
 			LockConnectionDetails chosen = details(properties, redis, services, bundles, () -> {
 				Object details = MovedType.REDIS_CONNECTION_DETAILS.find(beans.getBeanClassLoader())
 					.map((type) -> beans.getBeanProvider(type).getIfAvailable())
 					.orElse(null);
 				return (details != null) ? FactoryConnectionDetails.choose(
 						new DataRedisLockConnectionDetails(details, environment, redis.allowFailover()), factories,
-						redis.allowFailover()) : null;
+						redis.allowFailover(), (task) -> callbacks.getObject().executor().execute(task)) : null;
 			});
 			if (chosen instanceof DataRedisLockConnectionDetails) {
 				RedissonServerCheck.check(chosen, factories.stream(), beans, environment);

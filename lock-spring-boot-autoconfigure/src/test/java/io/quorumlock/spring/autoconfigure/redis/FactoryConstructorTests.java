@@ -135,7 +135,8 @@ class FactoryConstructorTests {
 			beans.registerSingleton("factory" + beans.getSingletonCount(), factory);
 		}
 		return FactoryConnectionDetails
-			.choose(() -> List.of(LOCALHOST), beans.getBeanProvider(RedisConnectionFactory.class), allowFailover)
+			.choose(() -> List.of(LOCALHOST), beans.getBeanProvider(RedisConnectionFactory.class), allowFailover,
+					Runnable::run)
 			.getNodes()
 			.get(0);
 	}

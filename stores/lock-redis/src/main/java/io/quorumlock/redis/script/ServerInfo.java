@@ -40,8 +40,17 @@ public record ServerInfo(Map<String, String> values) {
 	 * @throws UnfitServerException if the server must not be used
 	 */
 	public String requireFit(String node, RedisNodeSettings settings) {
-		String run = value("run_id");
-		if (!run.matches("[0-9a-f]{40}")) {
+		requireFit(settings);
+		warnOfRisks(node, settings);
+		return value("run_id");
+	}
+
+	/**
+	 * Checks that the server is safe to use for locks, and logs nothing.
+	 * @throws UnfitServerException if the server must not be used
+	 */
+	public void requireFit(RedisNodeSettings settings) {
+		if (!value("run_id").matches("[0-9a-f]{40}")) {
 			throw new UnfitServerException(NodeProblem.Kind.UNSUPPORTED,
 					"it has no run_id, by which the library notices that locks were lost; such services, among them "
 							+ "ElastiCache Serverless and Upstash, are not supported, so keep the locks in your "
@@ -62,6 +71,15 @@ public record ServerInfo(Map<String, String> values) {
 			throw new UnfitServerException(NodeProblem.Kind.REFUSED, "it has " + replicas + " of the "
 					+ settings.replicas() + " replicas that lock.replicas demands; repair the missing replicas");
 		}
+		String policy = value("maxmemory_policy");
+		if (policy.startsWith(UNSAFE_POLICIES) && !"0".equals(value("maxmemory"))) {
+			throw new UnfitServerException(NodeProblem.Kind.EVICTION, "its maxmemory-policy " + policy
+					+ " deletes locks when memory runs short; set it to noeviction or a volatile one");
+		}
+	}
+
+	private void warnOfRisks(String node, RedisNodeSettings settings) {
+		String replicas = value("connected_slaves");
 		if (!settings.failover() && !replicas.isEmpty() && !replicas.equals("0")) {
 			logger.atWarn()
 				.addKeyValue("node", node)
@@ -69,23 +87,13 @@ public record ServerInfo(Map<String, String> values) {
 						+ "lock for a while. Set lock.allow-failover=true to accept that, or list independent servers "
 						+ "in lock.nodes", node);
 		}
-		checkEviction(node);
-		return run;
-	}
-
-	private void checkEviction(String node) {
 		String policy = value("maxmemory_policy");
-		if (!policy.startsWith(UNSAFE_POLICIES)) {
-			return;
+		if (policy.startsWith(UNSAFE_POLICIES)) {
+			logger.atWarn()
+				.addKeyValue("node", node)
+				.log("The Redis server '{}' has maxmemory-policy {}. Set it to noeviction or a volatile policy "
+						+ "before you set maxmemory, or Redis deletes locks when memory runs short", node, policy);
 		}
-		if (!"0".equals(value("maxmemory"))) {
-			throw new UnfitServerException(NodeProblem.Kind.EVICTION, "its maxmemory-policy " + policy
-					+ " deletes locks when memory runs short; set it to noeviction or a volatile one");
-		}
-		logger.atWarn()
-			.addKeyValue("node", node)
-			.log("The Redis server '{}' has maxmemory-policy {}. Set it to noeviction or a volatile policy before you "
-					+ "set maxmemory, or Redis deletes locks when memory runs short", node, policy);
 	}
 
 	private String value(String key) {
