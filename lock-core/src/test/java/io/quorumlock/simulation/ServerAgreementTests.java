@@ -56,7 +56,7 @@ class ServerAgreementTests {
 
 		this.fleet.point(0, this.former);
 		this.world.runFor(130 * SECOND);
-		assertThat(this.log.lines()).hasSize(4).last().asString().contains("the same Redis servers again");
+		assertThat(this.log.lines()).hasSize(4).last().asString().contains("has ended");
 		assertThat(this.first.counts(0) && second.counts(0)).isTrue();
 	}
 

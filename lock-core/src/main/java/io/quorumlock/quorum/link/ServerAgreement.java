@@ -3,7 +3,6 @@ package io.quorumlock.quorum.link;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -218,19 +217,19 @@ public final class ServerAgreement {
 		if (this.contested != before) {
 			this.onContestChanged.run();
 		}
-		List<Dispute> disputes = this.nodes.values()
+		Dispute found = this.nodes.values()
 			.stream()
 			.map(WitnessedNode::dispute)
-			.filter(Objects::nonNull)
-			.toList();
-		Dispute found = disputes.stream().filter(Dispute::isConflict).findFirst().orElse(null);
+			.filter((dispute) -> dispute != null && dispute.isConflict())
+			.findFirst()
+			.orElse(null);
 		this.conflict = (found != null) ? found.describe() : null;
 		if (found != null && found.lastedMillis() >= WARNING_MILLIS) {
 			this.warnOnce.about(found.node()).addKeyValue("node", found.node()).log("{}", found.describe());
 		}
-		else if (disputes.isEmpty() && this.warnOnce.hasWarned()) {
+		else if (this.warnOnce.hasWarned() && this.nodes.values().stream().noneMatch(WitnessedNode::isDisputed)) {
 			this.warnOnce.reset();
-			logger.info("All instances are connected to the same Redis servers again");
+			logger.info("The conflict about the servers of the Redis nodes has ended");
 		}
 	}
 
