@@ -40,10 +40,12 @@ class WaitRulesTests {
 		.withImportOption((location) -> !location.contains("/io/quorumlock/testkit/"))
 		.importPackages("io.quorumlock");
 
-	/** The methods that only the threads of a store or of the events call. */
+	/**
+	 * The methods that only the threads of a store, of the events or of callbacks call.
+	 */
 	private static final List<String> ON_OWN_THREADS = List.of("EngineLoop.runInline", "Timers.runInline",
 			"LockEventPublisher.run", "EtcdCluster.await", "Probes.awaitResult", "EtcdWatchStream.follow",
-			"MemberClient.send", "MemberClient.lookUp");
+			"MemberClient.send", "MemberClient.lookUp", "ApplicationFactory.readInfo");
 
 	private static final Pattern HIDDEN_FUTURES = Pattern.compile("""
 			java.net.http.HttpClient.send | java.util.concurrent.ForkJoin\\w+.(invoke|quietly|help|await).*

@@ -37,7 +37,7 @@ final class FactoryServerCheck {
 				CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)).exceptionally((failure) -> null));
 		List<ServerInfo> servers = answers.stream()
 			.filter((answer) -> answer.isDone() && !answer.isCompletedExceptionally())
-			.map(CompletableFuture::join)
+			.map(Waits::join)
 			.toList();
 
 		// A replica that lock.replicas demands may be missing only for a moment
