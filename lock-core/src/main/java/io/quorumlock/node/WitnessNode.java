@@ -27,6 +27,12 @@ public interface WitnessNode extends LeaseNode {
 	 */
 	void leaveOnlyIf(Departure condition);
 
+	/**
+	 * Returns whether the node has found another server behind its address, and stays
+	 * with its own for now.
+	 */
+	boolean isLeftBehind();
+
 	/** The condition for leaving a server that still works. */
 	@FunctionalInterface
 	interface Departure {

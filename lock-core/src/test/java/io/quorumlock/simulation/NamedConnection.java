@@ -82,6 +82,11 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 
 	private Departure departure;
 
+	private boolean isLeftBehind;
+
+	/** The instance's connections to the other nodes. */
+	List<NamedConnection> others = List.of();
+
 	private Runnable onConnected = () -> {
 	};
 
@@ -115,6 +120,7 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 			found.node.restart();
 		}
 		this.latest = this.process;
+		this.isLeftBehind = false;
 		this.connectedAt = this.world.now();
 		this.lookedUpAt = this.world.now();
 		this.open = new SimulatedConnection(found.run(), this.world, this.client, found.host, this);
@@ -212,12 +218,31 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 			SimulatedConnection checked = this.open;
 			// The second connection takes a few round trips
 			this.client.schedule(4 * this.latency, () -> {
-				if (checked == this.open && this.address != this.server && !this.address.host.isDown()
-						&& this.departure.isAllowed(false)) {
-					lose(0);
+				if (checked == this.open) {
+					followAddress();
 				}
 			});
 		}
+	}
+
+	private void followAddress() {
+		this.isLeftBehind = hasMoved()
+				&& !this.departure.isAllowed(this.others.stream().anyMatch(NamedConnection::hasMoved));
+		if (this.isLeftBehind) {
+			this.client.schedule(10_000 * MILLI, this::lookUpAgain);
+		}
+		else if (hasMoved()) {
+			lose(0);
+		}
+	}
+
+	private boolean hasMoved() {
+		return this.open != null && this.address != this.server && !this.address.host.isDown();
+	}
+
+	@Override
+	public boolean isLeftBehind() {
+		return this.isLeftBehind && this.open != null;
 	}
 
 	@Override

@@ -69,6 +69,7 @@ final class NamedQuorum {
 			.toList();
 		for (NamedConnection connection : connections) {
 			connection.latency = this.world.random().nextBoolean() ? MILLI : 8 * MILLI;
+			connection.others = connections.stream().filter((other) -> other != connection).toList();
 			connection.isDeaf = this.isDeaf;
 		}
 		QuorumSettings usual = QuorumSettings.defaults(namespace, process.toString(),

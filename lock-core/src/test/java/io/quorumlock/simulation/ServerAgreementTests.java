@@ -98,6 +98,32 @@ class ServerAgreementTests {
 		assertThat(this.first.counts(0) && this.first.counts(1)).isTrue();
 	}
 
+	@Test
+	void instanceThatStaysBehindSaysSoAfterItsRivalHasGone() {
+		this.fleet.point(0, this.fleet.addresses.get(0));
+		this.fleet.point(1, this.fleet.newServer());
+		Instance misled = this.fleet.start("shop");
+		this.world.runFor(10 * SECOND);
+		this.fleet.stop(misled);
+		this.world.runFor(100 * SECOND);
+		assertThat(this.first.engine().monitor().serverConflict()).contains("stays with the former server");
+		assertThat(this.log.warnings()).hasSize(2).allMatch((line) -> line.contains("one server at a time"));
+	}
+
+	@Test
+	void instanceKeepsItsServersWhileNoneIsKnownToHaveTheState() {
+		NamedQuorum young = new NamedQuorum(this.world, new MovingServerHistories(), Duration.ofMinutes(2));
+		young.addNodes(3);
+		List<Server> right = List.copyOf(young.addresses);
+		Instance running = young.start("shop");
+		this.world.runFor(10 * SECOND);
+		young.point(0, young.newServer());
+		young.point(1, young.newServer());
+		young.start("shop");
+		this.world.runFor(20 * SECOND);
+		assertThat(running.connections()).extracting((connection) -> connection.server).isEqualTo(right);
+	}
+
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void locksCauseNoDeclarations(boolean isNodeFrozen) {

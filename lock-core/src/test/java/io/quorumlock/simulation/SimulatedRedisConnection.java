@@ -41,6 +41,11 @@ class SimulatedRedisConnection extends SimulatedConnection implements SyncableNo
 	}
 
 	@Override
+	public boolean isLeftBehind() {
+		return false;
+	}
+
+	@Override
 	public void leaveOnlyIf(Departure condition) {
 	}
 

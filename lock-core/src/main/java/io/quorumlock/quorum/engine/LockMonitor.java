@@ -106,8 +106,8 @@ public final class LockMonitor {
 	}
 
 	/**
-	 * Says which running instance uses another server for one of the nodes, or returns
-	 * {@code null} if none does.
+	 * Describes a node for which two servers are in use or behind its address, or returns
+	 * {@code null} if there is none.
 	 */
 	public @Nullable String serverConflict() {
 		return this.nodes.servers().conflict();

@@ -29,14 +29,19 @@ record ServerDeparture(int node, VotingNodes nodes, StateSync sync,
 
 	@Override
 	public boolean isAllowed(boolean haveOthersMoved) {
-		// Each confirmed save has reached one of so many nodes
-		boolean keepsState = others().filter(this.sync::hasState).count() > this.nodes.size() - this.nodes.quorum();
-		if (this.nodes.servers().isDisputed(this.node)) {
-			// The node grants nothing until the instances meet
+		// Each confirmed save has reached one of more nodes than these
+		int spare = this.nodes.size() - this.nodes.quorum();
+		boolean keepsState = others().filter(this.sync::hasState).count() > spare;
+		if (!this.nodes.servers().isDisputed(this.node)) {
+			return keepsState && !haveOthersMoved && others().count() >= this.nodes.quorum()
+					&& !this.groups.needsVoteOf(this.node);
+		}
+		// The node grants nothing until the instances meet, so only the state matters
+		if (IntStream.range(0, this.nodes.size()).anyMatch(this.sync::hasState)) {
 			return keepsState || !this.sync.hasState(this.node);
 		}
-		return keepsState && !haveOthersMoved && others().count() >= this.nodes.quorum()
-				&& !this.groups.needsVoteOf(this.node);
+		// Nothing tells where the state is, so this must be the only server that is left
+		return !haveOthersMoved && others().count() > spare;
 	}
 
 	private IntStream others() {

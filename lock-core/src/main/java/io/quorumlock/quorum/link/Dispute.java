@@ -21,12 +21,4 @@ record Dispute(String node, String run, String rival, boolean isConflict, long l
 						+ "again when that instance has reconnected or its locks have expired";
 	}
 
-	/** Describes a conflict and its remedy, in whole sentences. */
-	String describe() {
-		return "This instance and instance " + this.rival + " are connected to different servers as the node '"
-				+ this.node + "'. That node grants no new locks, so that locks stay exclusive. Both instances keep "
-				+ "looking its name up. If the conflict lasts, correct the DNS record, or stop the server that you no "
-				+ "longer want. The server of this instance answers INFO with the run_id " + this.run;
-	}
-
 }

@@ -3,6 +3,7 @@ package io.quorumlock.quorum.link;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -202,8 +203,8 @@ public final class ServerAgreement {
 	}
 
 	/**
-	 * Says which running instance stays on another server, or returns {@code null} if
-	 * none does. Any thread may call this method.
+	 * Describes a node that has two servers, or returns {@code null} if there is none.
+	 * Any thread may call this method.
 	 */
 	public @Nullable String conflict() {
 		return this.conflict;
@@ -217,17 +218,19 @@ public final class ServerAgreement {
 		if (this.contested != before) {
 			this.onContestChanged.run();
 		}
-		Dispute found = this.nodes.values()
+		List<ServerConflict> found = this.nodes.values()
 			.stream()
-			.map(WitnessedNode::dispute)
-			.filter((dispute) -> dispute != null && dispute.isConflict())
-			.findFirst()
-			.orElse(null);
-		this.conflict = (found != null) ? found.describe() : null;
-		if (found != null && found.lastedMillis() >= WARNING_MILLIS) {
-			this.warnOnce.about(found.node()).addKeyValue("node", found.node()).log("{}", found.describe());
+			.map(WitnessedNode::conflict)
+			.filter(Objects::nonNull)
+			.toList();
+		this.conflict = found.isEmpty() ? null : found.get(0).description();
+		for (ServerConflict each : found) {
+			if (each.lastedMillis() >= WARNING_MILLIS) {
+				this.warnOnce.about(each.node()).addKeyValue("node", each.node()).log("{}", each.description());
+			}
 		}
-		else if (this.warnOnce.hasWarned() && this.nodes.values().stream().noneMatch(WitnessedNode::isDisputed)) {
+		if (found.isEmpty() && this.warnOnce.hasWarned()
+				&& this.nodes.values().stream().noneMatch(WitnessedNode::isDisputed)) {
 			this.warnOnce.reset();
 			logger.info("The conflict about the servers of the Redis nodes has ended");
 		}

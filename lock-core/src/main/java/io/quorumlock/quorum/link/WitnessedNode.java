@@ -55,6 +55,9 @@ final class WitnessedNode {
 
 	private long disputedAt;
 
+	/** When the node was last known not to be left behind by its address. */
+	private long followedAt;
+
 	private volatile boolean isDisputed;
 
 	WitnessedNode(WitnessNode node, NodeLink link, long guardMillis, ServerAgreementRules rules, Ticker ticker) {
@@ -63,6 +66,7 @@ final class WitnessedNode {
 		this.guardMillis = guardMillis;
 		this.rules = rules;
 		this.ticker = ticker;
+		this.followedAt = ticker.nanos();
 	}
 
 	/** Returns the latest process, even if it is no longer connected. */
@@ -221,6 +225,22 @@ final class WitnessedNode {
 					.map((report) -> new Dispute(this.link.name(), connected.run(), report.rival().holder(),
 							hasStayed(report), millisSince(this.disputedAt)))
 					.orElse(null);
+	}
+
+	/**
+	 * Returns what an operator should know about this node, or {@code null} if there is
+	 * nothing. Each call also measures how long the node has been left behind.
+	 */
+	@Nullable ServerConflict conflict() {
+		if (!this.node.isLeftBehind()) {
+			this.followedAt = this.ticker.nanos();
+		}
+		Dispute dispute = dispute();
+		if (dispute != null && dispute.isConflict()) {
+			return ServerConflict.withRival(dispute);
+		}
+		return this.node.isLeftBehind() ? ServerConflict.leftBehind(this.link.name(), millisSince(this.followedAt))
+				: null;
 	}
 
 	private long millisSince(long nanos) {

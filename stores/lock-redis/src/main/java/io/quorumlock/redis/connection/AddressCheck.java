@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.WitnessNode.Departure;
 import io.quorumlock.redis.script.ServerInfo;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -37,8 +38,6 @@ final class AddressCheck {
 
 	private static final Duration FOLLOW_UP_PAUSE = Duration.ofSeconds(10);
 
-	private final String node;
-
 	private final RedisNodeSettings settings;
 
 	private final LoginResolver login;
@@ -59,6 +58,8 @@ final class AddressCheck {
 
 	private boolean isChecking;
 
+	private boolean isLeftBehind;
+
 	private Timers.@Nullable Timer followUp;
 
 	/**
@@ -66,9 +67,8 @@ final class AddressCheck {
 	 * @param listed supplies the checks of the other nodes of the quorum
 	 * @param leave replaces a connection whose address has moved
 	 */
-	AddressCheck(String node, RedisNodeSettings settings, LoginResolver login, RedisClient client, Timers thread,
+	AddressCheck(RedisNodeSettings settings, LoginResolver login, RedisClient client, Timers thread,
 			Supplier<List<AddressCheck>> listed, Consumer<NodeConnection> leave) {
-		this.node = node;
 		this.settings = settings;
 		this.leave = leave;
 		this.login = login;
@@ -91,6 +91,7 @@ final class AddressCheck {
 	/** Stops watching the connection. */
 	void stop() {
 		this.connection = null;
+		this.isLeftBehind = false;
 		if (this.followUp != null) {
 			this.followUp.cancel();
 			this.followUp = null;
@@ -123,27 +124,51 @@ final class AddressCheck {
 			return;
 		}
 		this.isChecking = true;
-		findServer().thenCompose((own) -> own.isAnother() ? findOthers().thenApply((others) -> mayLeave(own, others))
-				: CompletableFuture.completedFuture(false))
-			.whenComplete((leaves, failure) -> {
+		findServer().thenCompose((own) -> own.isAnother() ? findOthers().thenApply((others) -> decide(own, others))
+				: CompletableFuture.completedFuture(Decision.UNMOVED))
+			.whenComplete((decision, failure) -> {
 				this.isChecking = false;
 				pause();
-				if (failure == null && leaves && current == this.connection) {
-					this.leave.accept(current);
+				if (current == this.connection) {
+					apply(decision, current);
 				}
 			});
 	}
 
-	/** Throws an exception if the library would refuse the server that was found. */
-	private boolean mayLeave(Finding own, List<Finding> others) {
+	private Decision decide(Finding own, List<Finding> others) {
 		// If two nodes have exchanged their servers, neither has moved
 		List<String> listed = Stream.concat(Stream.of(own), others.stream()).map(Finding::run).toList();
 		Predicate<Finding> hasMoved = (each) -> each.isAnother() && !listed.contains(each.connectedTo());
-		if (!hasMoved.test(own) || !this.departure.isAllowed(others.stream().anyMatch(hasMoved))) {
+		if (!hasMoved.test(own)) {
+			return Decision.UNMOVED;
+		}
+		return (isFit(own.server()) && this.departure.isAllowed(others.stream().anyMatch(hasMoved))) ? Decision.FOLLOW
+				: Decision.STAY;
+	}
+
+	private boolean isFit(ServerInfo server) {
+		try {
+			server.requireFit(this.settings);
+			return true;
+		}
+		catch (UnfitServerException ex) {
 			return false;
 		}
-		own.server().requireFit(this.node, this.settings);
-		return true;
+	}
+
+	private void apply(Decision decision, NodeConnection current) {
+		this.isLeftBehind = decision == Decision.STAY;
+		if (decision == Decision.FOLLOW) {
+			this.leave.accept(current);
+		}
+		else if (this.isLeftBehind && this.followUp == null) {
+			// The address may be corrected, or the obstacle may pass
+			followUp(FOLLOW_UPS);
+		}
+	}
+
+	boolean isLeftBehind() {
+		return this.isLeftBehind;
 	}
 
 	private CompletionStage<List<Finding>> findOthers() {
@@ -173,6 +198,12 @@ final class AddressCheck {
 			timeout.cancel();
 			LettuceConnections.close(opened);
 		});
+	}
+
+	private enum Decision {
+
+		UNMOVED, STAY, FOLLOW
+
 	}
 
 	/**

@@ -137,7 +137,7 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 		this.subscriptions = new Subscriptions(this.name, key, client, this.login, settings, this.thread,
 				this.failures);
 		this.sentinels = new SentinelFailoverListener(uris.get(0), client, settings, timers, new Failovers());
-		this.addressCheck = new AddressCheck(name, settings, this.login, client, timers,
+		this.addressCheck = new AddressCheck(settings, this.login, client, timers,
 				() -> this.others.values().stream().map((other) -> other.addressCheck).toList(), this::move);
 	}
 
@@ -228,6 +228,11 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	@Override
 	public void leaveOnlyIf(Departure condition) {
 		this.addressCheck.leaveOnlyIf(condition);
+	}
+
+	@Override
+	public boolean isLeftBehind() {
+		return this.addressCheck.isLeftBehind();
 	}
 
 	@Override

@@ -180,6 +180,9 @@ class MovingAddressTests {
 		Await.until("the address has been checked twice", () -> logins(next) >= 2);
 		assertThat(identity(next)).isEqualTo("+");
 		assertThat(nodes(locks).get(0).voting()).isTrue();
+		// Opening a session lets the instance hear from its witnesses
+		locks.tryAcquireAsync(ORDERS);
+		Await.until("it reports that", () -> conflict(locks), (text) -> text.contains("stays with the former server"));
 	}
 
 	private static int logins(RedisServer server) {
