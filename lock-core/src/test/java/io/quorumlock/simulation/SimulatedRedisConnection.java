@@ -11,21 +11,21 @@ import io.quorumlock.node.set.SyncableNode;
 /** A connection to a {@link SimulatedRedisNode}. */
 class SimulatedRedisConnection extends SimulatedConnection implements SyncableNode, WitnessNode {
 
-	private final SimulatedNode node;
+	private final SimulatedHost host;
 
 	private RedisProcess process;
 
 	SimulatedRedisConnection(String name, World world, SimulatedProcess client, SimulatedHost host, Weather weather) {
 		super(name, world, client, host, weather);
-		this.node = host.node();
-		this.process = new RedisProcess(name, this.node.runId());
+		this.host = host;
+		this.process = new RedisProcess(name, this.host.run());
 		checkVotes();
 	}
 
 	@Override
 	public void onConnected(Runnable listener) {
 		super.onConnected(() -> {
-			this.process = new RedisProcess(name(), this.node.runId());
+			this.process = new RedisProcess(name(), this.host.run());
 			listener.run();
 		});
 	}

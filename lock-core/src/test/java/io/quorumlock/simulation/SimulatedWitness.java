@@ -59,7 +59,10 @@ public class SimulatedWitness {
 		return declaration.uses().stream().map((use) -> {
 			long silent = use.silentMillis() + node.nowMillis() - stored.at();
 			return new Use(use.process(), declaration.holder(), Math.max(0, silent), lasts(declaration) - silent);
-		}).filter((use) -> use.remainingMillis() > 0 && counts(stored.incarnation(), node.incarnation().startedAt()));
+		})
+			// A time far ahead stems from a clock that has been set back
+			.filter((use) -> use.remainingMillis() < 2 * lasts(declaration))
+			.filter((use) -> use.remainingMillis() > 0 && counts(stored.incarnation(), node.incarnation().startedAt()));
 	}
 
 	protected boolean replaces(Declaration received, Declaration stored) {
