@@ -23,6 +23,13 @@ public record Declaration(String id, long number, String holder, long guardMilli
 	 */
 	public static final String CHANNEL = "servers";
 
+	/** Leaves out the id, with which anybody could withdraw the declaration. */
+	@Override
+	public String toString() {
+		return "Declaration[number=%d, holder=%s, guardMillis=%d, uses=%s]".formatted(this.number, this.holder,
+				this.guardMillis, this.uses);
+	}
+
 	/**
 	 * A process whose votes the instance may count.
 	 *
