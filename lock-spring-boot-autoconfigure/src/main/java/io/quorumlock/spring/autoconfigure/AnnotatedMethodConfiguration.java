@@ -44,7 +44,7 @@ import io.quorumlock.spring.method.ProxyInterceptionCheck;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
-import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
+import io.quorumlock.spring.method.call.LockAspect;
 import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.observation.LockObservationConvention;
 import io.quorumlock.spring.observation.call.CallObservations;
@@ -102,7 +102,7 @@ class AnnotatedMethodConfiguration {
 		LockLeaseSourceResolver sources = lockSources(locks, reports, jobs, environment);
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
 				new CachedValueInterceptor(
-						leased(reader(settings, environment, jobs), sources, transaction, observations)));
+						aspect(reader(settings, environment, jobs), sources, transaction, observations)));
 	}
 
 	// Lock4j has a bean named "lockTemplate"
@@ -160,7 +160,7 @@ class AnnotatedMethodConfiguration {
 				new CallerCheck(beanFactory));
 		return new LeasedMethodAdvisor(LeaderOnly.class, ProxyMode.of(beanFactory),
 				(order > Integer.MIN_VALUE) ? order - 1 : order,
-				leased(leaderReader(environment, jobs), sources, transaction, observations));
+				aspect(leaderReader(environment, jobs), sources, transaction, observations));
 	}
 
 	@Bean
@@ -271,10 +271,10 @@ class AnnotatedMethodConfiguration {
 		return new LeaderDefinitionReader(environment::resolveRequiredPlaceholders, jobs);
 	}
 
-	private static <D> MethodInterceptor leased(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,
+	private static <D> MethodInterceptor aspect(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,
 			ObjectProvider<AmbientTransaction> transaction, ObjectProvider<CallObservations> observations) {
-		return new LeasedMethodInterceptor<>(reader, sources,
-				() -> transaction.getIfAvailable(() -> AmbientTransaction.NONE), observations::getObject);
+		return new LockAspect<>(reader, sources, () -> transaction.getIfAvailable(() -> AmbientTransaction.NONE),
+				observations::getObject);
 	}
 
 	private static int order(Environment environment) {

@@ -5,7 +5,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
-import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
+import io.quorumlock.spring.method.call.LockAspect;
 import io.quorumlock.spring.method.job.NoJobs;
 import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.time.Ticker;
@@ -40,8 +40,7 @@ final class LeaderProxies {
 		ProxyFactory factory = new ProxyFactory(target);
 		factory.setProxyTargetClass(classProxy);
 		factory.addAdvisor(new LeasedMethodAdvisor(LeaderOnly.class, classProxy, 0,
-				new LeasedMethodInterceptor<>(
-						new LeaderDefinitionReader(environment::resolveRequiredPlaceholders, new NoJobs()),
+				new LockAspect<>(new LeaderDefinitionReader(environment::resolveRequiredPlaceholders, new NoJobs()),
 						new LeaderWorkSourceResolver(() -> election, () -> skips, new NoJobs(), () -> ListenerGate.NONE,
 								new CallerCheck(new DefaultListableBeanFactory())),
 						() -> AmbientTransaction.NONE, () -> observations)));

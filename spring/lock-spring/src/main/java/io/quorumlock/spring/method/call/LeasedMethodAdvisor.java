@@ -8,7 +8,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 
 /**
- * The Spring AOP advisor that applies an interceptor to all methods with a given
+ * The Spring AOP advisor that applies a {@link LockAspect} to all methods with a given
  * annotation.
  */
 public final class LeasedMethodAdvisor extends DefaultPointcutAdvisor {

@@ -9,7 +9,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.spring.method.DeclaredNames;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LeasedMethodAdvisor;
-import io.quorumlock.spring.method.call.LeasedMethodInterceptor;
+import io.quorumlock.spring.method.call.LockAspect;
 import io.quorumlock.spring.method.job.NoJobs;
 import io.quorumlock.spring.observation.call.CallObservations;
 import io.quorumlock.time.Ticker;
@@ -74,7 +74,7 @@ public final class LockedProxies {
 		ProxyFactory factory = new ProxyFactory(target);
 		factory.setProxyTargetClass(classProxy);
 		factory.addAdvisor(new LeasedMethodAdvisor(DistributedLock.class, classProxy, 0, new CachedValueInterceptor(
-				new LeasedMethodInterceptor<>(reader(), sources, () -> transaction, () -> observations))));
+				new LockAspect<>(reader(), sources, () -> transaction, () -> observations))));
 		return (T) factory.getProxy();
 	}
 

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.function.Supplier;
 
+import io.quorumlock.spring.method.AnnotatedMethodPointcut;
 import io.quorumlock.spring.method.AnnotationReader;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
@@ -20,30 +21,48 @@ import org.springframework.core.MethodClassKey;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * The interceptor behind {@code @DistributedLock} and {@code @LeaderOnly}. It runs the
- * annotated method under a lease, and releases the lease when the method's work has
- * ended. Each annotation has its own interceptor object.
+ * The aspect that intercepts calls of {@code @DistributedLock} and {@code @LeaderOnly}
+ * methods. It runs the method under a lease, which is a lock or the leader's right to
+ * work, and releases the lease when the method's work has ended.
  * <p>
- * The interceptor only connects three parts:
+ * Like the advice behind {@code @Transactional}, this class is a Spring AOP
+ * {@link MethodInterceptor} and not an AspectJ {@code @Aspect}. The auto-configuration
+ * {@code AnnotatedMethodConfiguration} creates one aspect for each annotation, and
+ * declares it in a {@link LeasedMethodAdvisor}: the beans {@code distributedLockAdvisor}
+ * and {@code leaderOnlyAdvisor}. The advisor's pointcut, {@link AnnotatedMethodPointcut},
+ * matches the methods that have the annotation. Spring's auto-proxy creator wraps each
+ * bean with such a method in a proxy, and the proxy calls {@link #invoke}. A call on
+ * {@code this} does not pass the proxy, so it is not intercepted.
+ * <p>
+ * By default, the aspect for {@code @LeaderOnly} runs first, so that followers do not
+ * compete for the lock. The aspect for {@code @DistributedLock} follows, and then
+ * Spring's advice for caching and transactions. The property {@code lock.advisor-order}
+ * moves both aspects.
+ * <p>
+ * A call takes these steps:
  * <ol>
  * <li>The {@link AnnotationReader} turns the annotation into a definition, once per
- * method and target class.
- * <li>The {@link LeaseSourceResolver} chooses a {@link CallLeaseSource} for each call.
- * The source knows <em>what</em> to acquire.
- * <li>A {@link BlockingCall} or a {@link PublisherCall} knows <em>when</em> to acquire
- * and release it, which depends on the method's {@link ReturnStyle}.
+ * method and target class. If the annotation is invalid, the call fails.
+ * <li>The {@link LeaseSourceResolver} decides <em>what</em> the call acquires, and
+ * returns that as a {@link CallLeaseSource}. For {@code @DistributedLock}, it evaluates
+ * the key, and the source asks the lock manager. For {@code @LeaderOnly}, the source asks
+ * the election whether this instance leads. Without a source, as for an illegal key in
+ * observe mode, the method runs as if it had no annotation.
+ * <li>{@link BlockingCall} acquires the lease from the source, runs the method, checks
+ * that the lease was not lost, and releases it. If the method returns a {@code Mono} or a
+ * {@code Flux}, {@link PublisherCall} does the same for each subscription.
  * </ol>
  * <p>
- * Because of this split, locks, roles and scheduled runs share the code for nested calls,
- * transactions, lost leases and asynchronous results.
+ * Only the reader and the resolver differ between the annotations. Locks, roles and
+ * scheduled runs therefore share the code for nested calls, transactions, lost leases and
+ * asynchronous results.
  * <p>
- * The interceptor runs on the caller's thread and is thread-safe. Its only changing state
- * is the cache of definitions. Spring creates it before most beans, so it looks up its
- * collaborators only when the first method is called.
+ * The aspect runs on the caller's thread and is thread-safe. Spring creates it before
+ * most beans, so it looks up its collaborators only when the first method is called.
  *
  * @param <D> the definition that is read from the annotation
  */
-public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
+public final class LockAspect<D> implements MethodInterceptor {
 
 	private final AnnotationReader<D> reader;
 
@@ -55,8 +74,8 @@ public final class LeasedMethodInterceptor<D> implements MethodInterceptor {
 
 	private final ConcurrentMap<MethodClassKey, D> definitions = new ConcurrentHashMap<>();
 
-	/** Creates an interceptor. The reader is not used until a method is first called. */
-	public LeasedMethodInterceptor(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,
+	/** Creates an aspect. The reader is not used until a method is first called. */
+	public LockAspect(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,
 			Supplier<AmbientTransaction> transaction, Supplier<CallObservations> observations) {
 		this.reader = reader;
 		this.sources = sources;
