@@ -6,11 +6,8 @@
  * {@code LeaseScript}.
  * <p>
  * The lock script is {@code lease-node.lua}, which implements the same rules as
- * {@code NodeRules}. It includes {@code status-rules.lua}, {@code node-metadata.lua} and
- * {@code membership-rules.lua}, which translate {@code StatusRules} and
- * {@code MembershipRules}, and describe what they store. {@code arrival-rules.lua}
- * handles instances that change their server, and {@code sync-rules.lua} copies the saved
- * state between nodes.
+ * {@code NodeRules}. That file has the operations that acquire, renew and release, and
+ * lists the files that it includes for everything else.
  */
 @NullMarked
 package io.quorumlock.redis.script;

@@ -9,6 +9,10 @@
 -- In the channel 'rolls', and in the offers 'roll' and 'good_roll', "roll" stands for the view.
 --
 -- Incarnations, names and the time of a creation are microseconds. All other times are milliseconds.
+
+-- The lease of a newcomer, for which no roll call waits. It stands outside the function, as arrival-rules.lua reads it.
+local short_millis = 2000
+
 local function membership_rules()
 	local view_millis, slack = 30000, 300
 	local current, outdated, given_up = 'c', 'o', 'g'
