@@ -29,7 +29,6 @@ import io.quorumlock.spring.leader.ListenerGate;
 import io.quorumlock.spring.leader.RunOnGrantListener;
 import io.quorumlock.spring.leader.SkipListener;
 import io.quorumlock.spring.lock.advice.AsyncCacheWriteWarning;
-import io.quorumlock.spring.lock.advice.CachedValueInterceptor;
 import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
 import io.quorumlock.spring.lock.advice.LockDefinitionReader;
 import io.quorumlock.spring.lock.advice.LockInspection;
@@ -101,8 +100,7 @@ class AnnotatedMethodConfiguration {
 		JobSupport jobs = JobConfiguration.support(beanFactory, coordinator::getObject);
 		LockLeaseSourceResolver sources = lockSources(locks, reports, jobs, environment);
 		return new LeasedMethodAdvisor(DistributedLock.class, ProxyMode.of(beanFactory), order(environment),
-				new CachedValueInterceptor(
-						aspect(reader(settings, environment, jobs), sources, transaction, observations)));
+				aspect(reader(settings, environment, jobs), sources, transaction, observations));
 	}
 
 	// Lock4j has a bean named "lockTemplate"

@@ -102,6 +102,11 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 				: this.jobs.sourceInTaskFromCode(call, exclusive, locked, once);
 	}
 
+	@Override
+	public boolean asksCacheFirst() {
+		return true;
+	}
+
 	/** Returns the source for a block of the template, which is never a scheduled run. */
 	@Nullable CallLeaseSource source(LockDefinition definition, LockName lock) {
 		return (this.observed != null) ? observed(definition, () -> new CallKeys(lock, List.of()), this.observed.get())

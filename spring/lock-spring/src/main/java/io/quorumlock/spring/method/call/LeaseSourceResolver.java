@@ -17,4 +17,11 @@ public interface LeaseSourceResolver<D> {
 	 */
 	@Nullable CallLeaseSource source(D definition, MethodCall call);
 
+	/**
+	 * Returns whether a {@code @Cacheable} method returns a cached value without a lease.
+	 */
+	default boolean asksCacheFirst() {
+		return false;
+	}
+
 }

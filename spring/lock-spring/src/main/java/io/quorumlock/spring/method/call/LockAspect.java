@@ -41,6 +41,8 @@ import org.springframework.util.function.SingletonSupplier;
  * <p>
  * A call takes these steps:
  * <ol>
+ * <li>If a {@code @DistributedLock} method is also {@code @Cacheable}, and the cache has
+ * a value, the call returns that value and takes no lock.
  * <li>The {@link AnnotationReader} turns the annotation into a definition, once per
  * method and target class. If the annotation is invalid, the call fails.
  * <li>The {@link LeaseSourceResolver} decides <em>what</em> the call acquires, and
@@ -72,7 +74,7 @@ public final class LockAspect<D> implements MethodInterceptor {
 
 	private final Supplier<CallObservations> observations;
 
-	private final ConcurrentMap<MethodClassKey, D> definitions = new ConcurrentHashMap<>();
+	private final ConcurrentMap<MethodClassKey, AdvisedMethod<D>> methods = new ConcurrentHashMap<>();
 
 	/** Creates an aspect. The reader is not used until a method is first called. */
 	public LockAspect(AnnotationReader<D> reader, LeaseSourceResolver<D> sources,
@@ -86,7 +88,13 @@ public final class LockAspect<D> implements MethodInterceptor {
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		MethodCall call = MethodCall.of(invocation);
-		CallLeaseSource source = this.sources.source(definition(call), call);
+		AdvisedMethod<D> method = advisedMethod(call);
+		CachedValueLookup cache = method.cache();
+		Object cached = (cache != null) ? cache.find(invocation) : CachedValueLookup.MISS;
+		if (cached != CachedValueLookup.MISS) {
+			return cached;
+		}
+		CallLeaseSource source = this.sources.source(method.definition().get(), call);
 		if (source == null) {
 			return invocation.proceed();
 		}
@@ -96,12 +104,18 @@ public final class LockAspect<D> implements MethodInterceptor {
 		return BlockingCall.run(this.transaction.get(), this.observations.get(), source, call);
 	}
 
-	private D definition(MethodCall call) {
+	private AdvisedMethod<D> advisedMethod(MethodCall call) {
 		MethodClassKey key = new MethodClassKey(call.method(), call.targetClass());
-		D definition = this.definitions.get(key);
-		return (definition != null) ? definition
-				: this.definitions.computeIfAbsent(key, (unread) -> read(call.targetClass(),
-						AopUtils.getMostSpecificMethod(call.method(), call.targetClass())));
+		AdvisedMethod<D> known = this.methods.get(key);
+		return (known != null) ? known : this.methods.computeIfAbsent(key, (unknown) -> inspect(call));
+	}
+
+	private AdvisedMethod<D> inspect(MethodCall call) {
+		// The supplier outlives the call, so it must not refer to the call's arguments
+		Class<?> type = call.targetClass();
+		Method method = call.method();
+		return new AdvisedMethod<>(this.sources.asksCacheFirst() ? CachedValueLookup.of(call) : null,
+				SingletonSupplier.of(() -> read(type, AopUtils.getMostSpecificMethod(method, type))));
 	}
 
 	/**
@@ -116,6 +130,15 @@ public final class LockAspect<D> implements MethodInterceptor {
 			throw new InvalidAnnotationException(mistakes);
 		}
 		return definition;
+	}
+
+	/**
+	 * What the aspect remembers about a method of a target class.
+	 *
+	 * @param cache the cache to ask first, or {@code null} if there is none
+	 * @param definition reads the annotation when a call first needs a lease
+	 */
+	private record AdvisedMethod<D>(@Nullable CachedValueLookup cache, Supplier<D> definition) {
 	}
 
 }

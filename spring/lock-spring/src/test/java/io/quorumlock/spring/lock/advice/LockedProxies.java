@@ -73,8 +73,8 @@ public final class LockedProxies {
 			AmbientTransaction transaction, CallObservations observations) {
 		ProxyFactory factory = new ProxyFactory(target);
 		factory.setProxyTargetClass(classProxy);
-		factory.addAdvisor(new LeasedMethodAdvisor(DistributedLock.class, classProxy, 0, new CachedValueInterceptor(
-				new LockAspect<>(reader(), sources, () -> transaction, () -> observations))));
+		factory.addAdvisor(new LeasedMethodAdvisor(DistributedLock.class, classProxy, 0,
+				new LockAspect<>(reader(), sources, () -> transaction, () -> observations)));
 		return (T) factory.getProxy();
 	}
 

@@ -1,16 +1,10 @@
-package io.quorumlock.spring.lock.advice;
+package io.quorumlock.spring.method.call;
 
 import java.lang.reflect.AccessibleObject;
 import java.lang.reflect.Method;
 import java.util.Collection;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-import io.quorumlock.spring.method.call.MethodCall;
-import io.quorumlock.spring.method.call.ReturnStyle;
-import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -21,64 +15,57 @@ import org.springframework.cache.interceptor.CacheInterceptor;
 import org.springframework.cache.interceptor.CacheOperation;
 import org.springframework.cache.interceptor.CacheOperationSource;
 import org.springframework.cache.interceptor.CacheableOperation;
-import org.springframework.core.MethodClassKey;
 
 /**
- * Wraps the lock's interceptor, so that a {@code @Cacheable} method returns a cached
- * value without taking the lock.
+ * Looks into the cache of a {@code @Cacheable} method, so that {@link LockAspect} can
+ * return a cached value without taking the lock.
  * <p>
- * The lock's advice runs outside of Spring's cache advice. This class therefore asks the
- * cache first, with an invocation that throws instead of running the method. On a cache
- * miss, the call takes the lock and passes through the cache advice as usual. That second
+ * The aspect runs outside of Spring's cache advice. This class therefore calls that
+ * advice with an invocation that throws instead of running the method. On a cache miss,
+ * the call takes the lock and passes through the cache advice as usual. That second
  * lookup finds a value that the previous holder has computed in the meantime. A skipped
  * call never reaches the cache advice, so its result is not cached.
  */
-public final class CachedValueInterceptor implements MethodInterceptor {
+final class CachedValueLookup {
 
-	private final MethodInterceptor locked;
+	/** Stands for a cache miss, because {@code null} can be a cached value. */
+	static final Object MISS = new Object();
 
-	/** The cache advice of each method, or empty if the method does not qualify. */
-	private final Map<MethodClassKey, Optional<CacheInterceptor>> caches = new ConcurrentHashMap<>();
+	private final CacheInterceptor advice;
 
-	public CachedValueInterceptor(MethodInterceptor locked) {
-		this.locked = locked;
-	}
-
-	@Override
-	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
-		MethodCall call = MethodCall.of(invocation);
-		MethodClassKey key = new MethodClassKey(call.method(), call.targetClass());
-		Optional<CacheInterceptor> cache = this.caches.get(key);
-		if (cache == null) {
-			cache = this.caches.computeIfAbsent(key, (unknown) -> find(call));
-		}
-		if (cache.isPresent()) {
-			try {
-				return cache.get().invoke(new Lookup(invocation));
-			}
-			catch (NotCachedException ex) {
-				// A cache miss: the method has to run, so the call needs the lock
-			}
-		}
-		return this.locked.invoke(invocation);
+	private CachedValueLookup(CacheInterceptor advice) {
+		this.advice = advice;
 	}
 
 	/**
-	 * Finds the cache advice of a method that has a plain result and no cache operations
-	 * other than {@code @Cacheable}. Other operations must not run twice.
+	 * Returns the lookup for a method that has a plain result and no cache operations
+	 * other than {@code @Cacheable}. Any other method gets {@code null}, because other
+	 * operations must not run twice.
 	 */
-	private static Optional<CacheInterceptor> find(MethodCall call) {
+	static @Nullable CachedValueLookup of(MethodCall call) {
 		if (ReturnStyle.of(call.method()) != ReturnStyle.DIRECT
 				|| !(call.invocation() instanceof ProxyMethodInvocation invocation)
 				|| !(invocation.getProxy() instanceof Advised proxy)) {
-			return Optional.empty();
+			return null;
 		}
 		return Stream.of(proxy.getAdvisors())
 			.map(Advisor::getAdvice)
 			.filter(CacheInterceptor.class::isInstance)
 			.map(CacheInterceptor.class::cast)
 			.filter((cache) -> onlyReads(cache.getCacheOperationSource(), call))
-			.findFirst();
+			.findFirst()
+			.map(CachedValueLookup::new)
+			.orElse(null);
+	}
+
+	/** Returns the cached value for a call, or {@link #MISS}. */
+	@Nullable Object find(MethodInvocation invocation) throws Throwable {
+		try {
+			return this.advice.invoke(new Lookup(invocation));
+		}
+		catch (NotCachedException ex) {
+			return MISS;
+		}
 	}
 
 	private static boolean onlyReads(@Nullable CacheOperationSource source, MethodCall call) {
