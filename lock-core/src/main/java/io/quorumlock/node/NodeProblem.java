@@ -8,8 +8,10 @@ import org.jspecify.annotations.Nullable;
  * @param reason the problem in a few words, without secrets
  * @param script the script that an administrator has to run to fix the problem, or
  * {@code null} if none is known
+ * @param remedy complete sentences that the log shows after the reason, or {@code null}
+ * if the reason or the kind already says what to do
  */
-public record NodeProblem(Kind kind, String reason, @Nullable String script) {
+public record NodeProblem(Kind kind, String reason, @Nullable String script, @Nullable String remedy) {
 
 	/**
 	 * Begins the reason for a healthy node that conflicts with another instance's list.
@@ -18,6 +20,16 @@ public record NodeProblem(Kind kind, String reason, @Nullable String script) {
 
 	public NodeProblem(Kind kind, String reason) {
 		this(kind, reason, null);
+	}
+
+	public NodeProblem(Kind kind, String reason, @Nullable String script) {
+		this(kind, reason, script, null);
+	}
+
+	/** Returns the problem of a store that cannot keep locks, and offers other ways. */
+	public static NodeProblem unsupported(String reason) {
+		return new NodeProblem(Kind.UNSUPPORTED, reason, null, "To keep the locks in another store, such as Redis, "
+				+ "set 'lock.nodes'. To run without locks, set 'lock.enabled=false'.");
 	}
 
 	public static NodeProblem unreachable(String reason) {

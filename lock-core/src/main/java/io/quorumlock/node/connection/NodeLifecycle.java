@@ -214,12 +214,12 @@ public final class NodeLifecycle {
 	}
 
 	/** Returns advice for the problems whose reason does not show what to correct. */
-	private static String advice(NodeProblem reason) {
-		if (reason.kind() == NodeProblem.Kind.UNSUPPORTED && !reason.reason().contains("lock.nodes=")) {
-			return "To keep the locks in another store, such as Redis, set 'lock.nodes'. To run without locks, set "
-					+ "'lock.enabled=false'. ";
+	private static String advice(NodeProblem problem) {
+		String remedy = problem.remedy();
+		if (remedy != null) {
+			return remedy + " ";
 		}
-		return reason.kind().isOutage() ? "Check that it is running and reachable. " : "";
+		return problem.kind().isOutage() ? "Check that it is running and reachable. " : "";
 	}
 
 	private enum State {

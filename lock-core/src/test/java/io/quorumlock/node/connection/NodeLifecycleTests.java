@@ -85,6 +85,21 @@ class NodeLifecycleTests {
 		}
 	}
 
+	@Test
+	void warningShowsTheRemedyOfTheProblemWhateverItsReasonSays() {
+		String name = NodeLifecycleTests.class.getName();
+		NodeLifecycle logging = new NodeLifecycle("one", LoggerFactory.getLogger(name), this.timers,
+				IntervalFunction.of(100), this.attempts::incrementAndGet);
+		try (RecordedLog log = new RecordedLog(name)) {
+			logging.disconnected(NodeProblem.unsupported("lock.nodes=abacus is too old"));
+			logging.disconnected(new NodeProblem(NodeProblem.Kind.UNSUPPORTED, "use your database"));
+			assertThat(log.lines()).satisfiesExactly(
+					(line) -> assertThat(line).contains("too old. To keep the locks in another store, such as Redis, "
+							+ "set 'lock.nodes'. To run without locks, set 'lock.enabled=false'. This instance"),
+					(line) -> assertThat(line).contains("use your database. This instance"));
+		}
+	}
+
 	private CompletionStage<Void> start() {
 		CompletionStage<Void> started = this.lifecycle.start(() -> {
 		});

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLException;
 
+import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.records.node.RecordStoreException;
 import org.jspecify.annotations.Nullable;
@@ -160,17 +161,17 @@ final class EtcdProblems {
 	}
 
 	static RecordStoreException noGateway(URI member) {
-		return failure(Kind.UNSUPPORTED, name(member) + " does not offer the JSON gateway. Use the client port "
+		return unsupported(name(member) + " does not offer the JSON gateway. Use the client port "
 				+ "of etcd 3.4 or later, and start etcd with --enable-grpc-gateway=true");
 	}
 
 	static RecordStoreException peerPort(URI member) {
-		return failure(Kind.UNSUPPORTED, member.getAuthority()
+		return unsupported(member.getAuthority()
 				+ " is etcd's port for peers. List the port for clients in lock.nodes, which is usually 2379");
 	}
 
 	static RecordStoreException noMember(URI member) {
-		return failure(Kind.UNSUPPORTED, member.getAuthority() + " has no JSON gateway, and is probably etcd's gRPC "
+		return unsupported(member.getAuthority() + " has no JSON gateway, and is probably etcd's gRPC "
 				+ "proxy or its port for metrics. List the client ports of the members themselves in lock.nodes");
 	}
 
@@ -245,6 +246,10 @@ final class EtcdProblems {
 			}
 		}
 		return false;
+	}
+
+	private static RecordStoreException unsupported(String reason) {
+		return new RecordStoreException(NodeProblem.unsupported(reason), null);
 	}
 
 	private static RecordStoreException failure(Kind kind, String reason) {

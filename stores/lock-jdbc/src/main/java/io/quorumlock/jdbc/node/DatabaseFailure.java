@@ -79,7 +79,7 @@ final class DatabaseFailure {
 			return tables.problem();
 		}
 		if (failure instanceof UnsupportedDatabaseException) {
-			return new NodeProblem(Kind.UNSUPPORTED, String.valueOf(failure.getMessage()));
+			return NodeProblem.unsupported(String.valueOf(failure.getMessage()));
 		}
 		if (failure instanceof AmbiguousTablesException || failure instanceof ForeignTableException
 				|| failure instanceof UnstableMarkerException) {

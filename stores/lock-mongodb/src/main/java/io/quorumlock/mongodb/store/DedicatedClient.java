@@ -89,7 +89,7 @@ final class DedicatedClient {
 		catch (RuntimeException ex) {
 			NodeProblem problem = this.closed ? MongoFailures.CLOSED
 					: this.failures.problem(ex, this.client.getClusterDescription());
-			throw new RecordStoreException(problem.kind(), problem.reason(), ex);
+			throw new RecordStoreException(problem, ex);
 		}
 	}
 

@@ -38,12 +38,12 @@ import org.bson.BsonDocument;
  */
 final class MongoFailures {
 
-	static final NodeProblem TOO_OLD = new NodeProblem(Kind.UNSUPPORTED,
-			"this version of MongoDB is too old for locks or for the driver; locks need MongoDB 4.4 or later");
+	static final NodeProblem TOO_OLD = NodeProblem
+		.unsupported("this version of MongoDB is too old for locks or for the driver; locks need MongoDB 4.4 or later");
 
-	static final NodeProblem LOAD_BALANCED = new NodeProblem(Kind.UNSUPPORTED,
-			"MongoDB is behind a load balancer ('loadBalanced=true'), where locks have not been tested; "
-					+ "list the routers themselves in a URI in lock.nodes");
+	static final NodeProblem LOAD_BALANCED = NodeProblem
+		.unsupported("MongoDB is behind a load balancer ('loadBalanced=true'), where locks have not been tested; "
+				+ "list the routers themselves in a URI in lock.nodes");
 
 	static final NodeProblem SECONDARY = new NodeProblem(Kind.REPLICA,
 			"the MongoDB server is not the primary; name all members of the replica set in the URI, "
@@ -77,7 +77,7 @@ final class MongoFailures {
 	}
 
 	static RecordStoreException exception(NodeProblem problem) {
-		return new RecordStoreException(problem.kind(), problem.reason(), null);
+		return new RecordStoreException(problem, null);
 	}
 
 	/**

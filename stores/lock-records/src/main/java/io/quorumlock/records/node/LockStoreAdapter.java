@@ -13,6 +13,7 @@ import java.util.SortedMap;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 
+import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.store.LockStore;
 import io.quorumlock.store.LockStoreException;
@@ -122,9 +123,9 @@ public final class LockStoreAdapter implements RecordStore {
 		SortedMap<String, LockStore.Stored> page = ask(() -> this.store.list(prefix, after));
 		if (!page.isEmpty() && page.firstKey().compareTo(after) <= 0) {
 			// The listing would never end
-			throw new RecordStoreException(Kind.UNSUPPORTED,
+			throw new RecordStoreException(NodeProblem.unsupported(
 					"the store lists keys that are not greater than the given key; correct the method 'list' of "
-							+ this.store.getClass().getName(),
+							+ this.store.getClass().getName()),
 					null);
 		}
 		return page;

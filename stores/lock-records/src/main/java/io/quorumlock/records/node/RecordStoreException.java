@@ -13,6 +13,8 @@ public final class RecordStoreException extends RuntimeException {
 
 	private final NodeProblem.Kind kind;
 
+	private final @Nullable String remedy;
+
 	/**
 	 * Creates an exception.
 	 * @param reason the problem and its remedy, as a phrase without secrets. It appears
@@ -20,12 +22,18 @@ public final class RecordStoreException extends RuntimeException {
 	 * @param cause the failure of the driver. Only its type and stack trace are logged
 	 */
 	public RecordStoreException(NodeProblem.Kind kind, String reason, @Nullable Throwable cause) {
-		super(reason, cause);
-		this.kind = kind;
+		this(new NodeProblem(kind, reason), cause);
+	}
+
+	/** Creates an exception for a problem, and keeps the remedy of that problem. */
+	public RecordStoreException(NodeProblem problem, @Nullable Throwable cause) {
+		super(problem.reason(), cause);
+		this.kind = problem.kind();
+		this.remedy = problem.remedy();
 	}
 
 	public NodeProblem problem() {
-		return new NodeProblem(this.kind, String.valueOf(getMessage()));
+		return new NodeProblem(this.kind, String.valueOf(getMessage()), null, this.remedy);
 	}
 
 }

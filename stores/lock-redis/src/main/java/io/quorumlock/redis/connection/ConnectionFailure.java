@@ -31,11 +31,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConnectionFailure {
 
-	private static final String LOST = "connection lost";
+	private static final NodeProblem LOST = NodeProblem.unreachable("connection lost");
 
-	private static final String REFUSED = "connection refused";
+	/** The client has given up the connection, and names no cause. */
+	private static final NodeProblem UNEXPLAINED = new NodeProblem(Kind.OTHER, LOST.reason());
 
-	private static final String SILENT = "no answer in time";
+	private static final NodeProblem BROKEN = NodeProblem.unreachable("connection broken");
+
+	private static final NodeProblem REFUSED = NodeProblem
+		.unreachable("connection refused; check the host and the port");
+
+	private static final NodeProblem SILENT = NodeProblem.silent("no answer in time");
 
 	private ConnectionFailure() {
 	}
@@ -47,17 +53,17 @@ final class ConnectionFailure {
 	/** Describes a failure to reach a server whose address has worked before. */
 	static NodeProblem problemOfKnownServer(Throwable failure) {
 		NodeProblem problem = problem(failure);
-		return problem.reason().startsWith(REFUSED) ? new NodeProblem(problem.kind(), REFUSED) : problem;
+		return problem.equals(REFUSED) ? NodeProblem.unreachable("connection refused") : problem;
 	}
 
 	static NodeProblem problem(@Nullable Throwable failure, boolean encrypted) {
-		NodeProblem problem = (failure != null) ? problem(failure) : NodeProblem.unreachable(LOST);
-		if (encrypted && problem.reason().equals(SILENT)) {
+		NodeProblem problem = (failure != null) ? problem(failure) : LOST;
+		if (encrypted && problem.equals(SILENT)) {
 			return NodeProblem
 				.silent("no answer in time to a TLS handshake: the server, the network or this machine may be "
 						+ "slow; if it never answers, check that the server supports TLS on this port");
 		}
-		if (!encrypted && Set.of(LOST, "connection broken").contains(problem.reason())) {
+		if (!encrypted && Set.of(LOST, UNEXPLAINED, BROKEN).contains(problem)) {
 			return new NodeProblem(Kind.TLS,
 					"the server ended the connection at once: it may accept only TLS on this port, or be in "
 							+ "protected mode; write rediss:// for a server with TLS");
@@ -98,7 +104,7 @@ final class ConnectionFailure {
 			return new NodeProblem(Kind.OTHER,
 					"an unexpected " + unexpected.getClass().getSimpleName() + "; the log has its stack trace");
 		}
-		String reason = LOST;
+		NodeProblem unknown = UNEXPLAINED;
 		int depth = 0;
 		for (Throwable cause = failure; cause != null && depth < 10; cause = cause.getCause(), depth++) {
 			NodeProblem found = find(cause);
@@ -106,10 +112,10 @@ final class ConnectionFailure {
 				return found;
 			}
 			if (!(cause instanceof RuntimeException)) {
-				reason = cause.getClass().getSimpleName();
+				unknown = new NodeProblem(Kind.OTHER, cause.getClass().getSimpleName());
 			}
 		}
-		return new NodeProblem(Kind.OTHER, reason);
+		return unknown;
 	}
 
 	private static @Nullable NodeProblem find(Throwable cause) {
@@ -138,7 +144,7 @@ final class ConnectionFailure {
 			return new NodeProblem(Kind.CREDENTIALS, String.valueOf(cause.getMessage()));
 		}
 		if (cause instanceof SslHandshakeTimeoutException) {
-			return NodeProblem.silent(SILENT);
+			return SILENT;
 		}
 		if (cause instanceof SSLException && message.startsWith("Illegal given domain name")) {
 			return new NodeProblem(Kind.TLS, "Java cannot verify a certificate for a host name with an underscore; "
@@ -152,23 +158,22 @@ final class ConnectionFailure {
 			return NodeProblem.silent("connecting took too long; check the address and the firewalls");
 		}
 		if (cause instanceof RedisCommandTimeoutException) {
-			return NodeProblem.silent(SILENT);
+			return SILENT;
 		}
-		String reason = unreachable(cause);
-		return (reason != null) ? new NodeProblem(Kind.UNREACHABLE, reason) : null;
+		return unreachable(cause);
 	}
 
-	private static @Nullable String unreachable(Throwable cause) {
+	private static @Nullable NodeProblem unreachable(Throwable cause) {
 		if (cause instanceof ConnectException) {
-			return REFUSED + "; check the host and the port";
+			return REFUSED;
 		}
 		if (cause instanceof UnknownHostException) {
-			return "unknown host; check the host name";
+			return NodeProblem.unreachable("unknown host; check the host name");
 		}
 		if (cause instanceof ClosedChannelException || cause instanceof CancellationException) {
-			return "connection closed";
+			return NodeProblem.unreachable("connection closed");
 		}
-		return (cause instanceof IOException) ? "connection broken" : null;
+		return (cause instanceof IOException) ? BROKEN : null;
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.quorumlock.redis.connection;
 
+import java.io.IOException;
 import java.net.ConnectException;
 import java.util.concurrent.CompletionException;
 
@@ -25,6 +26,22 @@ class ConnectionFailureTests {
 				new SslHandshakeTimeoutException("handshake timed out"));
 		assertThat(ConnectionFailure.problem(timeout, true).reason()).contains("may be slow", "supports TLS")
 			.doesNotContain("redis://");
+	}
+
+	@Test
+	void onlyAServerThatHasNeverWorkedMayHaveAWrongAddress() {
+		Throwable refused = new RedisConnectionException("Unable to connect", new ConnectException());
+		assertThat(ConnectionFailure.problem(refused, false).reason())
+			.isEqualTo("connection refused; check the host and the port");
+		assertThat(ConnectionFailure.problemOfKnownServer(refused).reason()).isEqualTo("connection refused");
+	}
+
+	@Test
+	void plainConnectionThatEndsAtOnceMayNeedTls() {
+		for (Throwable failure : new Throwable[] { null, new RedisException("Closed"), new IOException("Reset") }) {
+			assertThat(ConnectionFailure.problem(failure, false).reason()).contains("write rediss://");
+			assertThat(ConnectionFailure.problem(failure, true).reason()).isIn("connection lost", "connection broken");
+		}
 	}
 
 	@Test
