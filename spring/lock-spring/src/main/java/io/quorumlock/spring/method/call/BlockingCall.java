@@ -73,6 +73,9 @@ public final class BlockingCall {
 	}
 
 	private @Nullable Object joinOrAcquire() throws Throwable {
+		// A call that joins nothing needs this check too. The quorum's lock manager makes
+		// its own check only after the transaction and the observation were involved, and
+		// a leader's work or another lock manager gets no other check.
 		StackSpaceCheck.toJoin();
 		SharedLease outer = LeaseScope.find(this.source.origin(), this.source.lock());
 		if (outer != null && outer.allows(this.source.access()) && outer.join()) {
