@@ -102,11 +102,6 @@ final class MembershipState {
 		return until != null && until.isAhead(this.ticker);
 	}
 
-	/** Returns whether this instance would report its view after a loss right now. */
-	boolean hasGoodView() {
-		return this.goodUntil != null && this.rules.wasGoodAtBeginning(this.goodUntil.remainingNanos(this.ticker), 0);
-	}
-
 	/** Returns until when the votes under a session count at most. */
 	Moment trustedUntil(Moment askedAt, long askedIn) {
 		Moment brief = this.settings.until(askedAt, this.rules.shortTime());

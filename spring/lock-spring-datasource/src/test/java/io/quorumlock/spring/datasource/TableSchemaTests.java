@@ -126,7 +126,7 @@ class TableSchemaTests {
 		Connection connection = this.admin.getConnection();
 		connection.setSchema(schema);
 		if (tables != Tables.NONE) {
-			Schema.create(connection, Dialect.H2, "lock_");
+			Schema.run(connection, Schema.script(Dialect.H2, "lock_"));
 		}
 		if (tables == Tables.USED || tables == Tables.FOREIGN) {
 			SessionSql.run(connection,

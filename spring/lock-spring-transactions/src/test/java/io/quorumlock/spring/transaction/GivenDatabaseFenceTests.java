@@ -16,7 +16,7 @@ class GivenDatabaseFenceTests extends PortableFenceContract {
 
 	@Override
 	PortableFence portableFence() {
-		return PortableFence.forAllDatabases();
+		return fenceForAllDatabases();
 	}
 
 }

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.mockito.Mockito;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
@@ -89,6 +90,14 @@ abstract class PortableFenceContract {
 	/** Returns the fence to test, by default the one that an application gets. */
 	PortableFence portableFence() {
 		return new PortableFence((any) -> true);
+	}
+
+	/** Returns a portable fence that also serves the databases with a dialect. */
+	static PortableFence fenceForAllDatabases() {
+		return Mockito.mock(PortableFence.class, Mockito.withSettings()
+			.spiedInstance(new PortableFence((any) -> true))
+			.stubOnly()
+			.defaultAnswer((call) -> call.getMethod().getName().equals("serves") ? true : call.callRealMethod()));
 	}
 
 	/** Runs a test with a short lock timeout, where only the server can end a wait. */

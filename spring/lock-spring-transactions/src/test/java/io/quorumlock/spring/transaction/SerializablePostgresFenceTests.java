@@ -17,7 +17,7 @@ class SerializablePostgresFenceTests extends PortableFenceContract {
 
 	@Override
 	PortableFence portableFence() {
-		return PortableFence.forAllDatabases();
+		return fenceForAllDatabases();
 	}
 
 }

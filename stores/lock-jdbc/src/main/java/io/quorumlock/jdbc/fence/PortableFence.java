@@ -24,8 +24,6 @@ public final class PortableFence {
 
 	private final Predicate<Connection> mayCreateTable;
 
-	private final boolean replacesDialects;
-
 	/** Whether each HSQLDB database locks rows instead of tables, by its URL. */
 	private final Map<String, Boolean> locksRows = new ConcurrentHashMap<>();
 
@@ -34,24 +32,14 @@ public final class PortableFence {
 	 * @param mayCreateTable whether a missing table is created in a connection's database
 	 */
 	public PortableFence(Predicate<Connection> mayCreateTable) {
-		this(mayCreateTable, false);
-	}
-
-	private PortableFence(Predicate<Connection> mayCreateTable, boolean replacesDialects) {
 		this.mayCreateTable = mayCreateTable;
-		this.replacesDialects = replacesDialects;
-	}
-
-	/** Returns a fence that also serves the databases with a dialect, for tests. */
-	public static PortableFence forAllDatabases() {
-		return new PortableFence((any) -> true, true);
 	}
 
 	/**
 	 * Returns whether a database gets this fence instead of the statements of a dialect.
 	 */
 	public boolean serves(Connection connection) throws SQLException {
-		return this.replacesDialects || Dialect.find(connection).isEmpty();
+		return Dialect.find(connection).isEmpty();
 	}
 
 	/**

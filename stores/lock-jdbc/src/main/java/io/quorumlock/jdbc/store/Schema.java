@@ -196,11 +196,6 @@ public final class Schema {
 						? "lower(TABLE_SCHEMA) = lower(" + schema + "))" : "table_schema = " + schema + ")");
 	}
 
-	/** Creates the tables that are missing. */
-	public static void create(Connection connection, Dialect dialect, String prefix) throws SQLException {
-		run(connection, script(dialect, prefix));
-	}
-
 	/**
 	 * Returns the script without the parts for some tables.
 	 * @param foreign any of {@code fence}, {@code instance} and {@code text}

@@ -69,12 +69,6 @@ public class SqlLeaseTables implements LeaseTables {
 		this.server = new ServerIdentity(this.runner);
 	}
 
-	/** Returns the tables for a connection that does not take part in the roll call. */
-	public static SqlLeaseTables on(Connection connection, Dialect dialect, String prefix, NodeRules rules)
-			throws SQLException {
-		return on(connection, dialect, prefix, rules, null);
-	}
-
 	/**
 	 * Returns the tables, and excludes the participant if the connection cannot take
 	 * part.

@@ -98,7 +98,7 @@ abstract class InnoDbMarkerContract extends MarkerContract {
 		execute(101, "set global innodb_flush_log_at_trx_commit = 2");
 		try (Connection connection = DriverManager.getConnection(url(101));
 				Statement statement = connection.createStatement()) {
-			SqlLeaseTables.on(connection, Dialect.of(connection), "lock_", new NodeRules()).join(true);
+			SqlLeaseTables.on(connection, Dialect.of(connection), "lock_", new NodeRules(), null).join(true);
 			ResultSet uptime = statement.executeQuery("show status like 'Uptime'");
 			assertThat(uptime.next()).isTrue();
 			assertThat(uptime.getLong("Value")).isPositive();

@@ -90,7 +90,7 @@ class LockedFenceTests {
 	void limitsWorkWithTheOptionsOfTheDriver(String option) throws SQLException {
 		try (PostgresDatabase database = PostgresDatabase.create();
 				Connection connection = Databases.dataSource(database.url() + "&" + option).getConnection()) {
-			Schema.create(connection, Dialect.POSTGRESQL, "lock_");
+			Schema.run(connection, Schema.script(Dialect.POSTGRESQL, "lock_"));
 			this.fence.createTable(connection);
 			database.execute("insert into lock_fence values ('shop/old', 1, now() - interval '8 days')");
 			assertThat(new FenceSweep(this.fence, null).step(connection).state()).isEqualTo(FenceSweep.State.COMPLETE);

@@ -47,7 +47,7 @@ class LoggedValuesTests extends TimedPostgres {
 		database.advance(Duration.ofSeconds(1));
 		this.tables = (PostgresLeaseTables) database.tables(RULES, TimedDatabase.participant("present", false));
 		this.present = new LeaseStore(this.tables, RULES);
-		this.former = new LeaseStore(SqlLeaseTables.on(database.connection(), Dialect.POSTGRESQL, "lock_", RULES),
+		this.former = new LeaseStore(SqlLeaseTables.on(database.connection(), Dialect.POSTGRESQL, "lock_", RULES, null),
 				RULES);
 		acquire(Duration.ZERO);
 	}

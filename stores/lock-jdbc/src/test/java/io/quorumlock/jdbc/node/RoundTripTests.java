@@ -105,9 +105,9 @@ class RoundTripTests {
 		try (Connection connection = this.statements.of(dataSource).getConnection();
 				Statement statement = connection.createStatement()) {
 			this.dialect = Dialect.of(connection);
-			Schema.create(connection, this.dialect, "lock_");
+			Schema.run(connection, Schema.script(this.dialect, "lock_"));
 			NodeRules rules = new NodeRules();
-			SqlLeaseTables tables = SqlLeaseTables.on(connection, this.dialect, "lock_", rules);
+			SqlLeaseTables tables = SqlLeaseTables.on(connection, this.dialect, "lock_", rules, null);
 			if (tables instanceof PostgresLeaseTables postgres) {
 				assertThat(postgres.loggedValues().table().check()).isEqualTo(ValueTableCheck.State.USABLE);
 			}

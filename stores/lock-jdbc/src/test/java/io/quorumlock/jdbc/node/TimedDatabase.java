@@ -45,7 +45,7 @@ public final class TimedDatabase implements AutoCloseable {
 	public TimedDatabase(DataSource dataSource) throws SQLException {
 		this.connection = dataSource.getConnection();
 		this.dialect = Dialect.of(this.connection);
-		Schema.create(this.connection, this.dialect, "lock_");
+		Schema.run(this.connection, Schema.script(this.dialect, "lock_"));
 		if (this.dialect == Dialect.H2) {
 			execute("set builtin_alias_override true",
 					"create alias current_timestamp for '" + TimedDatabase.class.getName() + ".clockOfH2'");

@@ -130,7 +130,7 @@ class MergedStatementTests {
 	}
 
 	private static LeaseStore storeOn(SqlRunner runner) throws SQLException {
-		return new LeaseStore(SqlLeaseTables.on(runner.connection, runner.dialect, runner.prefix, RULES), RULES);
+		return new LeaseStore(SqlLeaseTables.on(runner.connection, runner.dialect, runner.prefix, RULES, null), RULES);
 	}
 
 	private static Operation any(SplittableRandom random, SessionId session, long token) {
@@ -323,7 +323,7 @@ class MergedStatementTests {
 		String prefix = "m" + prefixes.incrementAndGet() + "_";
 		Connection connection = open(
 				DriverManager.getConnection(url.contains("postgresql") ? url + "&prepareThreshold=0" : url));
-		Schema.create(connection, Dialect.of(connection), prefix);
+		Schema.run(connection, Schema.script(Dialect.of(connection), prefix));
 		// Behind a pooler, new tables would wait for a lease time
 		new LeaseStore(new SqlLeaseTables(connection, Dialect.of(connection), prefix), RULES)
 			.run(List.of(new Operation.QueryStatus(1000)), 1);
@@ -332,7 +332,7 @@ class MergedStatementTests {
 
 	private static SqlLeaseTables tables(String url, String prefix) throws SQLException {
 		Connection connection = open(DriverManager.getConnection(url));
-		return SqlLeaseTables.on(connection, Dialect.of(connection), prefix, RULES);
+		return SqlLeaseTables.on(connection, Dialect.of(connection), prefix, RULES, null);
 	}
 
 	private static void begin(LeaseStore store, SessionId session) throws SQLException {

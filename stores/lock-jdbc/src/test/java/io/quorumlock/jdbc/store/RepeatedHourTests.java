@@ -56,7 +56,7 @@ class RepeatedHourTests {
 	@MethodSource("urls")
 	void takenLockIsRefused(String url) throws SQLException {
 		try (Connection connection = connect(url)) {
-			Schema.create(connection, Dialect.of(connection), "lock_");
+			Schema.run(connection, Schema.script(Dialect.of(connection), "lock_"));
 			LeaseStore store = storeOn(connection);
 			long token = Tokens.now();
 			store.run(List.of(new Operation.QueryStatus(60_000), new Operation.Open(ANN, 3_600_000, "ann", "ann"),
@@ -109,7 +109,7 @@ class RepeatedHourTests {
 	void lockStoresNoTimeInTheRepeatedHourOnMySql() throws SQLException {
 		try (InstalledServer server = InstalledServer.mySql(); Connection connection = connect(server.url())) {
 			PlainSql.execute(connection, "set global time_zone = 'Test/Autumn'");
-			Schema.create(connection, Dialect.MYSQL, "lock_");
+			Schema.run(connection, Schema.script(Dialect.MYSQL, "lock_"));
 			PlainSql.execute(connection, "set timestamp = " + REPEATED);
 			LeaseStore store = storeOn(connection);
 			store.run(List.of(new Operation.QueryStatus(60_000), new Operation.Open(ANN, 60_000, "ann", "ann")), 1);
@@ -146,7 +146,7 @@ class RepeatedHourTests {
 
 	private static LeaseStore storeOn(Connection connection) throws SQLException {
 		NodeRules rules = new NodeRules();
-		return new LeaseStore(SqlLeaseTables.on(connection, Dialect.of(connection), "lock_", rules), rules);
+		return new LeaseStore(SqlLeaseTables.on(connection, Dialect.of(connection), "lock_", rules, null), rules);
 	}
 
 	/** Returns a connection in a zone of its own, as the servers have loaded no zones. */

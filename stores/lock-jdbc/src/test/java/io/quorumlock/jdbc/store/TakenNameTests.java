@@ -42,8 +42,8 @@ class TakenNameTests {
 		this.own = this.database.dataSource().getConnection();
 		this.other = this.database.dataSource().getConnection();
 		this.other.setAutoCommit(false);
-		Schema.create(this.own, Dialect.POSTGRESQL, "lock_");
-		this.tables = SqlLeaseTables.on(this.own, Dialect.POSTGRESQL, "lock_", RULES);
+		Schema.run(this.own, Schema.script(Dialect.POSTGRESQL, "lock_"));
+		this.tables = SqlLeaseTables.on(this.own, Dialect.POSTGRESQL, "lock_", RULES, null);
 		LeaseStore store = new LeaseStore(this.tables, RULES);
 		for (SessionId session : List.of(HOLDER, ASKER)) {
 			store.run(List.of(new Operation.Open(session, 3_600_000, session.reveal(), "channel")), 1);

@@ -1,6 +1,5 @@
 package io.quorumlock.redis.client;
 
-import java.net.InetAddress;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
@@ -17,7 +16,6 @@ import io.netty.util.concurrent.EventExecutorGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
-import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
@@ -41,10 +39,6 @@ final class LockEventLoop implements AutoCloseable {
 	private final Timers timers;
 
 	private volatile @Nullable Thread thread;
-
-	LockEventLoop() {
-		this(InetAddress::getByName, RedisNodeSettings.defaults().handshakeTimeout());
-	}
 
 	/**
 	 * Creates an event loop. Its thread starts with the first task.

@@ -20,10 +20,6 @@ final class NodeOptions {
 	private NodeOptions() {
 	}
 
-	static RedisClient client(RedisAddress address, RedisNodeSettings settings, LockEventLoop loop) {
-		return client(address, settings, loop, null);
-	}
-
 	static RedisClient client(RedisAddress address, RedisNodeSettings settings, LockEventLoop loop,
 			@Nullable Mapping mapping) {
 		RedisClient client = (mapping != null)

@@ -171,7 +171,7 @@ class HostResolverTests {
 
 		Client(Duration lookupTimeout) {
 			this.loop = new LockEventLoop(HostResolverTests.this::lookUp, lookupTimeout);
-			this.lettuce = NodeOptions.client(RedisAddress.of("redis://unused"), this.settings, this.loop);
+			this.lettuce = NodeOptions.client(RedisAddress.of("redis://unused"), this.settings, this.loop, null);
 		}
 
 		LettuceLeaseNode start(String uri) {

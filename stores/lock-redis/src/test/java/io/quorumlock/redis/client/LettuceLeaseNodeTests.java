@@ -316,9 +316,9 @@ class LettuceLeaseNodeTests {
 
 	@Test
 	void clientNeverSendsACommandAgain() {
-		try (LockEventLoop loop = new LockEventLoop();
+		try (LockEventLoop loop = TestLoop.newEventLoop();
 				RedisClient client = NodeOptions.client(RedisAddress.of(this.server.uri()),
-						RedisNodeSettings.defaults(), loop)) {
+						RedisNodeSettings.defaults(), loop, null)) {
 			assertThat(client.getOptions().isAutoReconnect()).isFalse();
 			assertThat(client.getOptions().getDisconnectedBehavior())
 				.isEqualTo(ClientOptions.DisconnectedBehavior.REJECT_COMMANDS);

@@ -71,7 +71,7 @@ class LockEventLoopTests {
 
 	@Test
 	void closeWithoutUseAndTwiceIsFine() {
-		LockEventLoop loop = new LockEventLoop();
+		LockEventLoop loop = TestLoop.newEventLoop();
 		loop.close();
 		assertThatNoException().isThrownBy(loop::close);
 	}

@@ -24,7 +24,7 @@ import io.quorumlock.testkit.Await;
  */
 final class NodeFixture implements AutoCloseable {
 
-	final LockEventLoop loop = new LockEventLoop();
+	final LockEventLoop loop = TestLoop.newEventLoop();
 
 	final ControlledTimeouts timeouts = new ControlledTimeouts(this.loop.timers());
 
@@ -49,7 +49,7 @@ final class NodeFixture implements AutoCloseable {
 	}
 
 	private NodeFixture(String name, RedisURI uri, RedisNodeSettings settings, ServerIdentityTracker servers) {
-		this.client = NodeOptions.client(RedisAddress.of(name, uri), PatientNodes.settings(), this.loop);
+		this.client = NodeOptions.client(RedisAddress.of(name, uri), PatientNodes.settings(), this.loop, null);
 		this.node = new LettuceLeaseNode(name, List.of(uri), LeaseScript.KEY, this.client, settings, servers,
 				this.timeouts);
 	}

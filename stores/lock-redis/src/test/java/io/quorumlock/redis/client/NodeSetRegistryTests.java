@@ -275,7 +275,7 @@ class NodeSetRegistryTests {
 
 	private final class Instance implements AutoCloseable {
 
-		private final LockEventLoop loop = new LockEventLoop();
+		private final LockEventLoop loop = TestLoop.newEventLoop();
 
 		private final ControlledTimeouts timeouts = new ControlledTimeouts(this.loop.timers());
 
@@ -297,7 +297,7 @@ class NodeSetRegistryTests {
 			for (int each : servers) {
 				RedisAddress address = RedisAddress.of("node-" + each,
 						RedisURI.create(NodeSetRegistryTests.this.uris.get(each)));
-				RedisClient client = NodeOptions.client(address, PatientNodes.settings(), this.loop);
+				RedisClient client = NodeOptions.client(address, PatientNodes.settings(), this.loop, null);
 				this.clients.add(client);
 				this.nodes.add(new LettuceLeaseNode(address.name(), address.uris(), LeaseScript.KEY, client,
 						PatientNodes.settings(), shared, this.timeouts));
