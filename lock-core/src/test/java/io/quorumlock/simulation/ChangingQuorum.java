@@ -125,7 +125,7 @@ final class ChangingQuorum {
 		/** Asks for the health, and returns the servers that it shows as in sync. */
 		List<Server> inSync() {
 			List<List<Server>> answers = new ArrayList<>();
-			this.process.run(() -> this.engine.probe((health) -> {
+			this.process.run(() -> this.engine.monitor().probe((health) -> {
 				List<String> up = health.nodes().stream().filter(NodeHealth::up).map(NodeHealth::node).toList();
 				answers.add(this.listed.stream()
 					.filter((each) -> up.contains(each.name()) && status(each).inSync())

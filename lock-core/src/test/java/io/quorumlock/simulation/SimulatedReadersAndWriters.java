@@ -11,6 +11,7 @@ import io.quorumlock.LockAccess;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.engine.LockEngine;
 
 /** Callers on all instances that read and write under one lock. */
@@ -99,7 +100,7 @@ final class SimulatedReadersAndWriters {
 
 	void checkEnd() {
 		for (Caller caller : this.callers) {
-			if (!caller.process.isDead() && (caller.waits || caller.engine.readWrite().size() > 0)) {
+			if (!caller.process.isDead() && (caller.waits || EngineAccess.readOrWritten(caller.engine) > 0)) {
 				throw new Violation("W6", "A reader or a writer is left behind on " + caller.process);
 			}
 		}

@@ -8,6 +8,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -16,11 +20,9 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.Call;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.lease.RoleLease;
 import io.quorumlock.quorum.queue.CountingClient;
 import io.quorumlock.testkit.Cases;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -139,7 +141,7 @@ class VoteCheckTests {
 		start(1);
 		Lease lease = take(this.holder, ORDER);
 		this.cluster.pass(LEASE_TIME);
-		((CallerLease) lease).handOver("client-2", Duration.ofMinutes(5), () -> {
+		new RoleLease((CallerLease) lease).handOver("client-2", Duration.ofMinutes(5), () -> {
 		});
 		this.cluster.pass(LEASE_TIME.multipliedBy(2));
 		Runnable failover = replicas(1);

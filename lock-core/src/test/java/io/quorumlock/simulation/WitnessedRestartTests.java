@@ -6,15 +6,16 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.link.ServerMutant;
 import io.quorumlock.simulation.NamedQuorum.Instance;
 import io.quorumlock.simulation.NamedQuorum.Server;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -148,7 +149,7 @@ class WitnessedRestartTests {
 				case SHORT_FREEZE -> freeze(instance, 3100 * MILLI);
 				case LONG_FREEZE -> freeze(instance, 50 * SECOND);
 				case SHUTDOWN -> {
-					instance.engine().leases().forEach(Lease::release);
+					instance.engine().monitor().leases().forEach(Lease::release);
 					this.fleet.stop(instance);
 					this.world.runFor(2 * SECOND);
 				}
@@ -165,7 +166,7 @@ class WitnessedRestartTests {
 		private void lose(Server server) {
 			if (this.story.loss() == Loss.FLUSH) {
 				server.node.wipe();
-				this.survivors.forEach((instance) -> instance.engine().probe((health) -> {
+				this.survivors.forEach((instance) -> instance.engine().monitor().probe((health) -> {
 				}));
 				return;
 			}

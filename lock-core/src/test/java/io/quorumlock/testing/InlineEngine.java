@@ -19,6 +19,7 @@ import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.time.DaemonThreads;
@@ -43,8 +44,9 @@ public final class InlineEngine implements AutoCloseable {
 
 	public InlineEngine() {
 		this.later.setRemoveOnCancelPolicy(true);
-		this.engine = new LockEngine(List.of(new ConsentingNode()), PatientSettings.of("test", "one", 1),
-				Ticker.system(), this.timers, Entropy.system(), Runnable::run);
+		this.engine = new EngineAssembly(List.of(new ConsentingNode()), PatientSettings.of("test", "one", 1),
+				Ticker.system(), this.timers, Entropy.system(), Runnable::run)
+			.engine();
 	}
 
 	public LockEngine engine() {

@@ -14,6 +14,8 @@ import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -51,8 +53,9 @@ public final class SteppedEngine {
 
 	public SteppedEngine() {
 		this.node.letVote();
-		this.engine = new LockEngine(List.of(new Connection()), QuorumSettings.defaults("test", "one", 1), this.clock,
-				this.timers, new SimulatedProcess("one", this.world, this.clock), this.callbacks::add);
+		this.engine = new EngineAssembly(List.of(new Connection()), QuorumSettings.defaults("test", "one", 1),
+				this.clock, this.timers, new SimulatedProcess("one", this.world, this.clock), this.callbacks::add)
+			.engine();
 		this.engine.monitor().listen(this.events::add);
 	}
 
@@ -134,7 +137,7 @@ public final class SteppedEngine {
 		settle();
 		assertThat(count(LeaseEvent.Acquired.class) + count(LeaseEvent.Refused.class)).as("outcomes")
 			.isEqualTo(count(LeaseEvent.Requested.class));
-		assertThat(this.engine.queued()).as("queues").isZero();
+		assertThat(EngineAccess.queued(this.engine)).as("queues").isZero();
 		assertThat(this.node.assigned()).as("locks on the node").isEmpty();
 	}
 
@@ -147,7 +150,7 @@ public final class SteppedEngine {
 
 		public CallerLease lease() {
 			assertThat(this.results).singleElement().isInstanceOf(AcquireResult.Acquired.class);
-			return (CallerLease) ((AcquireResult.Acquired) this.results.element()).lease();
+			return ((AcquireResult.Acquired) this.results.element()).lease();
 		}
 
 		public void releaseIfAcquired() {

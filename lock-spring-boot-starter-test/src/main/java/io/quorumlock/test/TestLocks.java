@@ -12,6 +12,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
@@ -22,14 +25,13 @@ import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.election.term.LeadershipListener;
 import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
 import io.quorumlock.template.LockTemplate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets a test control the locks and roles of the application under test. For example, a
@@ -245,7 +247,7 @@ public final class TestLocks implements AutoCloseable {
 			this.lockManager.engine().readWrite().kinds().require(LeaseRequest.of(lock).withAccess(LockAccess.SHARED));
 			leases().stream()
 				.filter((lease) -> lease.lock().equals(lock) && lease.access() != LockAccess.SHARED)
-				.forEach(this::revoke);
+				.forEach(CallerLease::simulateLoss);
 			this.others.take(lock, LockAccess.SHARED);
 		});
 	}
@@ -431,8 +433,7 @@ public final class TestLocks implements AutoCloseable {
 		this.effects.close();
 	}
 
-	private static Stream<String> storedNames(Lease lease) {
-		CallerLease held = (CallerLease) lease;
+	private static Stream<String> storedNames(CallerLease held) {
 		return Stream.concat(Stream.of(held.lease()), held.readerSlots().stream())
 			.flatMap((part) -> part.names().stream());
 	}
@@ -446,19 +447,21 @@ public final class TestLocks implements AutoCloseable {
 	}
 
 	private void takeAway(LockName lock) {
-		leases().stream().filter((lease) -> VirtualWaiter.conflictsWith(lease.lock(), lock)).forEach(this::revoke);
+		leases().stream()
+			.filter((lease) -> VirtualWaiter.conflictsWith(lease.lock(), lock))
+			.forEach(CallerLease::simulateLoss);
 		boolean readWrite = this.lockManager.engine().readWrite().kinds().isReadWrite(lock.name());
 		this.others.take(lock, readWrite ? LockAccess.EXCLUSIVE : LockAccess.PLAIN);
 	}
 
 	private boolean revoke(LockName lock) {
-		List<Lease> leases = leases().stream()
+		List<CallerLease> leases = leases().stream()
 			.filter((lease) -> VirtualWaiter.conflictsWith(lease.lock(), lock))
 			.toList();
 		if (!covers(leases.stream().map(Lease::lock).toList(), lock)) {
 			return false;
 		}
-		leases.forEach(this::revoke);
+		leases.forEach(CallerLease::simulateLoss);
 		return true;
 	}
 
@@ -468,12 +471,8 @@ public final class TestLocks implements AutoCloseable {
 				&& parts.stream().flatMap((part) -> part.keys().stream()).toList().containsAll(lock.keys());
 	}
 
-	private void revoke(Lease lease) {
-		this.lockManager.engine().revoke(lease);
-	}
-
-	private List<Lease> leases() {
-		return this.lockManager.engine().leases().stream().filter(Lease::isHeld).toList();
+	private List<CallerLease> leases() {
+		return this.lockManager.engine().monitor().leases().stream().filter(Lease::isHeld).toList();
 	}
 
 	private boolean leads(String role) {
@@ -493,7 +492,8 @@ public final class TestLocks implements AutoCloseable {
 	}
 
 	private LockEngine engine(QuorumSettings settings, VirtualEntropy entropy) {
-		return new LockEngine(this.nodes, settings, this.time, this.time, entropy, this.effects.callbacks());
+		return new EngineAssembly(this.nodes, settings, this.time, this.time, entropy, this.effects.callbacks())
+			.engine();
 	}
 
 }

@@ -15,6 +15,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.engine.Waiter;
+import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.time.Waits;
 
 /**
@@ -75,8 +76,8 @@ final class VirtualWaiter implements Waiter {
 		return this.time.awaitWhile(() -> !over.getAsBoolean() && isHeldByAnotherThread(lock), timeout);
 	}
 
-	private List<Lease> leasesOn(LockName lock) {
-		return this.engine.leases().stream().filter((lease) -> conflictsWith(lease.lock(), lock)).toList();
+	private List<CallerLease> leasesOn(LockName lock) {
+		return this.engine.monitor().leases().stream().filter((lease) -> conflictsWith(lease.lock(), lock)).toList();
 	}
 
 	private boolean isOnlyRead(LockName lock) {
@@ -84,7 +85,7 @@ final class VirtualWaiter implements Waiter {
 	}
 
 	private boolean isHeldByAnotherThread(LockName lock) {
-		List<Lease> barring = leasesOn(lock);
+		List<CallerLease> barring = leasesOn(lock);
 		return !barring.isEmpty()
 				&& barring.stream().noneMatch((lease) -> this.holders.get(lease) == Thread.currentThread());
 	}

@@ -7,7 +7,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
 
-import io.quorumlock.Lease;
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.LeadershipState;
@@ -17,7 +18,7 @@ import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.election.term.TermLifecycle;
 import io.quorumlock.election.term.TransitionHistory;
-import org.jspecify.annotations.Nullable;
+import io.quorumlock.quorum.lease.CallerLease;
 
 /**
  * The campaign of this instance for one role. It announces the instance as a candidate,
@@ -122,7 +123,7 @@ final class Campaign {
 		});
 	}
 
-	private void beginTerm(Lease lease, @Nullable String expired) {
+	private void beginTerm(CallerLease lease, @Nullable String expired) {
 		TermLifecycle begun = new TermLifecycle(this.context, this.transitions, lease, new TermEndListener(this));
 		String previous = this.leaders.previous();
 		GrantCause cause = this.leaders.vacancy();

@@ -80,7 +80,7 @@ final class LeaderTracker {
 			String previous = previous();
 			// The number of a term is the leader's clock in microseconds when it asked,
 			// but after a roll call it lies in the future
-			long since = Math.min(term, this.context.engine().ticker().wallMicros());
+			long since = Math.min(term, this.context.engine().thread().ticker().wallMicros());
 			Leader leader = new Leader(instanceId, term, Instant.EPOCH.plus(since, ChronoUnit.MICROS), false);
 			this.last = leader;
 			this.present = leader;

@@ -12,6 +12,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.election.CommandResult;
@@ -26,9 +28,8 @@ import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.election.term.StepDownPreparation;
 import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.quorum.QuorumLockManager;
-import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.quorum.engine.Coordination;
 import io.quorumlock.time.NonBlockingMarker;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link LeaderElection} that represents each role as a lease in the store. It
@@ -40,7 +41,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	/** The longest time that the first attempt of a campaign can take. */
 	public static final Duration FIRST_ATTEMPT_LIMIT = FirstAttempt.LIMIT;
 
-	private final LockEngine engine;
+	private final Coordination engine;
 
 	private final Function<String, RoleSettings> settings;
 
@@ -61,18 +62,18 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	 */
 	public QuorumLeaderElection(QuorumLockManager manager, Function<String, RoleSettings> settings,
 			LeadershipListener listener) {
-		this(manager.engine(), settings,
+		this(manager.engine().coordination(), settings,
 				(role) -> RoleEventDispatcher.threaded(role, manager.engine().ticker(), listener), LeaderGate::new);
 	}
 
 	/** Creates an election that delivers all events on the given executor. */
 	public QuorumLeaderElection(QuorumLockManager manager, Function<String, RoleSettings> settings,
 			LeadershipListener listener, Executor events) {
-		this(manager.engine(), settings,
+		this(manager.engine().coordination(), settings,
 				(role) -> new RoleEventDispatcher(role, manager.engine().ticker(), listener, events), LeaderGate::new);
 	}
 
-	QuorumLeaderElection(LockEngine engine, Function<String, RoleSettings> settings,
+	QuorumLeaderElection(Coordination engine, Function<String, RoleSettings> settings,
 			Function<String, RoleEventDispatcher> events, LeaderGate.Factory gates) {
 		this.engine = engine;
 		this.settings = settings;
@@ -138,7 +139,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 
 	@Override
 	public Leadership campaign(String role) {
-		this.engine.store().require();
+		this.engine.requireStore();
 		if (this.stopped) {
 			throw new IllegalStateException("This instance cannot campaign for role '" + role
 					+ "', because its leader election has been stopped. Start campaigns before the shutdown");
@@ -171,7 +172,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	 * @return {@code false} if the calling thread must not block
 	 */
 	public boolean mayBlockCurrentThread() {
-		return !NonBlockingMarker.isOnCurrentThread() && !this.engine.timers().inThread();
+		return !NonBlockingMarker.isOnCurrentThread() && !this.engine.thread().timers().inThread();
 	}
 
 	/**
@@ -208,7 +209,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	 */
 	public CompletionStage<Boolean> hasLeader(String role) {
 		CompletableFuture<Boolean> result = new CompletableFuture<>();
-		this.engine.queryOwner(LockName.ofRole(LockName.requireLegal("role", role)),
+		this.engine.findHolder(LockName.ofRole(LockName.requireLegal("role", role)),
 				(report) -> result.complete(report.holder() != null));
 		return result;
 	}
@@ -230,7 +231,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	 * @param jobs the jobs of this instance
 	 */
 	public void acceptRuns(LeaderJobs jobs) {
-		this.engine.timers().runOrQueue(() -> this.runs.accept(jobs));
+		this.engine.thread().run(() -> this.runs.accept(jobs));
 	}
 
 	/**
@@ -242,7 +243,9 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	public CompletionStage<Void> refreshCandidates() {
 		CompletableFuture<Void> done = new CompletableFuture<>();
 		boolean isQueued = this.channel.polls() && !this.campaigns.isEmpty()
-				&& this.engine.timers().later(() -> this.channel.board.refresh().thenRun(() -> done.complete(null)));
+				&& this.engine.thread()
+					.timers()
+					.later(() -> this.channel.board.refresh().thenRun(() -> done.complete(null)));
 		if (!isQueued) {
 			done.complete(null);
 		}

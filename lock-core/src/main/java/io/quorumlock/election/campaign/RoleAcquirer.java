@@ -8,7 +8,8 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-import io.quorumlock.Lease;
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.election.GrantCause;
@@ -17,9 +18,9 @@ import io.quorumlock.election.term.RoleContext;
 import io.quorumlock.election.term.TransitionHistory;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.quorum.engine.Coordination;
+import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.time.Timers;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Tries to acquire a role while this instance is a follower.
@@ -53,7 +54,7 @@ final class RoleAcquirer {
 	private final LongSupplier standBackNanos;
 
 	/** Receives the lease, and the instance whose lease is known to have expired. */
-	private final BiConsumer<Lease, @Nullable String> won;
+	private final BiConsumer<CallerLease, @Nullable String> won;
 
 	private final FirstAttempt firstAttempt;
 
@@ -85,7 +86,7 @@ final class RoleAcquirer {
 	private Timers.@Nullable Timer cooldown;
 
 	RoleAcquirer(RoleContext context, TransitionHistory transitions, LeaderTracker leaders, BooleanSupplier eligible,
-			LongSupplier standBackNanos, BiConsumer<Lease, @Nullable String> won, FirstAttempt firstAttempt) {
+			LongSupplier standBackNanos, BiConsumer<CallerLease, @Nullable String> won, FirstAttempt firstAttempt) {
 		this.context = context;
 		this.transitions = transitions;
 		this.leaders = leaders;
@@ -109,8 +110,8 @@ final class RoleAcquirer {
 	 * may call this method.
 	 */
 	boolean awaitsAdmission() {
-		LockEngine engine = this.context.engine();
-		return engine.rollCall().shortens(engine.settings().leaseTime(this.request));
+		Coordination engine = this.context.engine();
+		return engine.shortens(engine.settings().leaseTime(this.request));
 	}
 
 	/** Starts to ask regularly who leads, unless that has started already. */
@@ -239,13 +240,13 @@ final class RoleAcquirer {
 	 * That would keep the leader from regaining nodes that it has lost.
 	 */
 	void queryLeader() {
-		this.context.engine().queryOwner(this.request.lock(), this::leaderReported);
+		this.context.engine().findHolder(this.request.lock(), this::leaderReported);
 	}
 
 	/** Asks the store who leads, and completes when the answer has been noted. */
 	CompletionStage<Void> refreshLeader() {
 		CompletableFuture<Void> done = new CompletableFuture<>();
-		this.context.engine().queryOwner(this.request.lock(), (report) -> {
+		this.context.engine().findHolder(this.request.lock(), (report) -> {
 			this.leaders.saw(report);
 			done.complete(null);
 		});

@@ -6,14 +6,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.quorumlock.election.Candidate;
 import io.quorumlock.quorum.command.CommandKind;
 import io.quorumlock.quorum.command.CommandRouter;
 import io.quorumlock.quorum.command.Delivery;
-import io.quorumlock.quorum.engine.LockEngine;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import io.quorumlock.quorum.command.MessageChannels;
+import io.quorumlock.quorum.engine.Coordination;
 
 /**
  * The channel in the store through which the instances of an application exchange
@@ -25,7 +27,7 @@ final class RoleChannel {
 
 	private static final Logger logger = LoggerFactory.getLogger(RoleChannel.class);
 
-	private final LockEngine engine;
+	private final MessageChannels channels;
 
 	private final String channel;
 
@@ -37,19 +39,19 @@ final class RoleChannel {
 
 	private boolean listening;
 
-	RoleChannel(LockEngine engine, Consumer<RoleMessage> receiver,
+	RoleChannel(Coordination engine, Consumer<RoleMessage> receiver,
 			Consumer<Map<String, List<CandidateBoard.Entry>>> candidates) {
-		this.engine = engine;
+		this.channels = engine.channels();
 		this.channel = "roles:" + engine.settings().namespace();
 		this.receiver = receiver;
-		this.commands = engine.monitor().commands();
+		this.commands = engine.commands();
 		this.board = new CandidateBoard(this.commands.poller(), candidates);
 	}
 
 	void listen() {
 		if (!this.listening) {
 			this.listening = true;
-			this.engine.listen(this.channel, this::arrived);
+			this.channels.listen(this.channel, this::arrived);
 			this.board.open();
 			accept(CommandKind.END);
 		}
@@ -109,11 +111,11 @@ final class RoleChannel {
 
 	/** Posts a message, and reports whether the store has taken it. */
 	CompletionStage<Delivery> publish(RoleMessage message) {
-		return this.commands.publish(this.channel, message.encode());
+		return this.channels.publish(this.channel, message.encode());
 	}
 
 	void post(RoleMessage message) {
-		this.engine.announce(this.channel, message.encode());
+		this.channels.announce(this.channel, message.encode());
 	}
 
 	private void arrived(String text) {

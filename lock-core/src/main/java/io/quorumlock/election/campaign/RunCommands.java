@@ -8,12 +8,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.term.TermLifecycle;
 import io.quorumlock.quorum.command.CommandKind;
 import io.quorumlock.quorum.command.Delivery;
-import io.quorumlock.quorum.engine.LockEngine;
-import org.jspecify.annotations.Nullable;
+import io.quorumlock.quorum.engine.Coordination;
 
 /**
  * Sends and receives the commands with which an operator has a leader run one of its
@@ -36,7 +37,7 @@ final class RunCommands {
 	/** How many commands are remembered. A message arrives once from each node. */
 	private static final int REMEMBERED = 1000;
 
-	private final LockEngine engine;
+	private final Coordination engine;
 
 	private final RoleChannel channel;
 
@@ -48,7 +49,7 @@ final class RunCommands {
 
 	private @Nullable LeaderJobs jobs;
 
-	RunCommands(LockEngine engine, RoleChannel channel) {
+	RunCommands(Coordination engine, RoleChannel channel) {
 		this.engine = engine;
 		this.channel = channel;
 	}
@@ -80,7 +81,7 @@ final class RunCommands {
 			this.channel.post(new RoleMessage.RunProposed(polling, request));
 			// Looks for the answer to the previous proposal
 			this.channel.board.refresh();
-			this.engine.timers().schedule(PROPOSAL_INTERVAL.toNanos(), () -> propose(request, remaining - 1));
+			this.engine.thread().schedule(PROPOSAL_INTERVAL.toNanos(), () -> propose(request, remaining - 1));
 		}
 	}
 
@@ -109,7 +110,7 @@ final class RunCommands {
 		}
 		else if (message instanceof RoleMessage.RunRequested request && request.term() == term.gate().number()
 				&& isNew(request.id())) {
-			this.engine.callBack(() -> accepted.run(request.role(), request.job()));
+			this.engine.thread().callBack(() -> accepted.run(request.role(), request.job()));
 		}
 	}
 

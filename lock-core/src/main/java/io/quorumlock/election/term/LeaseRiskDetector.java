@@ -3,8 +3,8 @@ package io.quorumlock.election.term;
 import java.time.Duration;
 import java.util.function.Consumer;
 
-import io.quorumlock.Lease;
-import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.quorum.lease.RoleLease;
+import io.quorumlock.time.EngineThread;
 
 /**
  * Detects when a leader's lease is at risk, and when renewals succeed again. It is at
@@ -15,9 +15,9 @@ import io.quorumlock.quorum.engine.LockEngine;
  */
 final class LeaseRiskDetector {
 
-	private final LockEngine engine;
+	private final EngineThread thread;
 
-	private final Lease lease;
+	private final RoleLease lease;
 
 	private final long leaseNanos;
 
@@ -39,10 +39,10 @@ final class LeaseRiskDetector {
 	 * @param overdue is told when half of the lease time has passed, and when such a
 	 * lease is out of risk again. A short outage ends before that
 	 */
-	LeaseRiskDetector(LockEngine engine, Lease lease, Duration leaseTime, Consumer<Boolean> atRisk,
+	LeaseRiskDetector(EngineThread thread, RoleLease lease, Duration leaseTime, Consumer<Boolean> atRisk,
 			Consumer<Boolean> overdue) {
 		this.overdue = overdue;
-		this.engine = engine;
+		this.thread = thread;
 		this.lease = lease;
 		this.leaseNanos = leaseTime.toNanos();
 		this.atRisk = atRisk;
@@ -53,7 +53,7 @@ final class LeaseRiskDetector {
 	}
 
 	void start() {
-		this.stopObserving = this.engine.observeRisk(this.lease, this::check);
+		this.stopObserving = this.lease.observeRisk(this::check);
 		checkLater();
 	}
 
@@ -63,8 +63,8 @@ final class LeaseRiskDetector {
 	}
 
 	private void checkLater() {
-		long spare = this.lease.remaining().toNanos() - this.leaseNanos / 2;
-		this.engine.timers().schedule((spare > 0) ? spare : this.leaseNanos / 20, () -> {
+		long spare = this.lease.held().remaining().toNanos() - this.leaseNanos / 2;
+		this.thread.schedule((spare > 0) ? spare : this.leaseNanos / 20, () -> {
 			if (isActive()) {
 				checkLater();
 				check();
@@ -76,8 +76,8 @@ final class LeaseRiskDetector {
 		if (!isActive()) {
 			return;
 		}
-		boolean isLate = this.lease.remaining().toNanos() <= this.leaseNanos / 2;
-		boolean now = isLate || this.engine.isAtRisk(this.lease);
+		boolean isLate = this.lease.held().remaining().toNanos() <= this.leaseNanos / 2;
+		boolean now = isLate || this.lease.isAtRisk();
 		if (this.isOverdue ? !now : isLate) {
 			this.isOverdue = isLate;
 			this.overdue.accept(isLate);
@@ -89,7 +89,7 @@ final class LeaseRiskDetector {
 	}
 
 	private boolean isActive() {
-		return !this.stopped && this.lease.isHeld();
+		return !this.stopped && this.lease.held().isHeld();
 	}
 
 }

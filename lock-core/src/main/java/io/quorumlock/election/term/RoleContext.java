@@ -5,14 +5,14 @@ import java.util.Collection;
 import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 
-import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.quorum.engine.Coordination;
 import io.quorumlock.time.Timers;
 
 /**
  * What a campaign shares with its terms: the role, its settings, the engine that talks to
  * the store, and the delivery of events.
  */
-public record RoleContext(String role, LockEngine engine, RoleSettings settings, RoleEventDispatcher events,
+public record RoleContext(String role, Coordination engine, RoleSettings settings, RoleEventDispatcher events,
 		LeaderGate.Factory gates, Collection<StepDownPreparation> preparations) {
 
 	public String self() {
@@ -26,11 +26,11 @@ public record RoleContext(String role, LockEngine engine, RoleSettings settings,
 
 	/** Returns the time on the monotonic clock. */
 	public long nanos() {
-		return this.engine.ticker().nanos();
+		return this.engine.thread().nanos();
 	}
 
 	public Timers.Timer schedule(long delayNanos, Runnable task) {
-		return this.engine.timers().schedule(delayNanos, task);
+		return this.engine.thread().schedule(delayNanos, task);
 	}
 
 	/**
@@ -38,7 +38,7 @@ public record RoleContext(String role, LockEngine engine, RoleSettings settings,
 	 * @return {@code false} if the engine's thread has ended
 	 */
 	public boolean later(Runnable task) {
-		return this.engine.timers().later(task);
+		return this.engine.thread().timers().later(task);
 	}
 
 	/**
@@ -48,7 +48,7 @@ public record RoleContext(String role, LockEngine engine, RoleSettings settings,
 	 */
 	public void complete(Runnable completion) {
 		try {
-			this.engine.callBack(completion);
+			this.engine.thread().callBack(completion);
 		}
 		catch (RejectedExecutionException ex) {
 			completion.run();

@@ -3,7 +3,8 @@ package io.quorumlock.election.term;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-import io.quorumlock.Lease;
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.LossCause;
 import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.LeadershipAtRisk;
@@ -14,7 +15,7 @@ import io.quorumlock.election.LeadershipRevoking;
 import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.RevokeCause;
 import io.quorumlock.quorum.lease.CallerLease;
-import org.jspecify.annotations.Nullable;
+import io.quorumlock.quorum.lease.RoleLease;
 
 /**
  * One term of this instance as a leader, from the grant of the role's lease to the end of
@@ -49,6 +50,8 @@ public final class TermLifecycle {
 	private final RoleContext context;
 
 	private final TransitionHistory transitions;
+
+	private final RoleLease lease;
 
 	private final LeaderGate gate;
 
@@ -90,17 +93,18 @@ public final class TermLifecycle {
 	private volatile boolean over;
 
 	/** Creates the term for a lease that was just granted. */
-	public TermLifecycle(RoleContext context, TransitionHistory transitions, Lease lease, Listener listener) {
+	public TermLifecycle(RoleContext context, TransitionHistory transitions, CallerLease lease, Listener listener) {
 		this.context = context;
+		this.lease = new RoleLease(lease);
 		this.transitions = transitions;
 		this.listener = listener;
 		this.gate = context.gates()
-			.create(lease, context.engine()::callBack, () -> context.later(this::releaseIfDrained));
+			.create(lease, context.engine().thread()::callBack, () -> context.later(this::releaseIfDrained));
 		this.log = new TermLog(context.role(), this.gate.number(), context.self());
 		this.begunAt = context.nanos();
 		this.preparation = new TermPreparation(context, this.gate);
-		this.renewals = new LeaseRiskDetector(context.engine(), lease, context.leaseTime(), this::riskChanged,
-				this::logOverdue);
+		this.renewals = new LeaseRiskDetector(context.engine().thread(), this.lease, context.leaseTime(),
+				this::riskChanged, this::logOverdue);
 	}
 
 	public LeaderGate gate() {
@@ -178,7 +182,7 @@ public final class TermLifecycle {
 			return;
 		}
 		Duration remaining = this.gate.lease().remaining();
-		int backers = this.context.engine().backers(this.gate.lease());
+		int backers = this.lease.backers();
 		LeadershipState state = atRisk ? LeadershipState.AT_RISK : LeadershipState.LEADING;
 		to(state, atRisk ? "not renewed in time" : "renewed again");
 		this.context.events()
@@ -343,9 +347,7 @@ public final class TermLifecycle {
 	private void handOver(StepDownPlan plan, String successor) {
 		Duration timeout = this.context.settings().retryInterval().multipliedBy(2);
 		// The hand-over fails if the lease is already lost. The loss then ends the term
-		if (this.context.engine()
-			.handOver(this.gate.lease(), successor, timeout,
-					() -> this.listener.reserved(this.gate.number(), successor))) {
+		if (this.lease.handOver(successor, timeout, () -> this.listener.reserved(this.gate.number(), successor))) {
 			this.context.schedule(timeout.toNanos(), () -> {
 				// This has no effect if the successor has taken the role
 				vacate();
@@ -362,9 +364,9 @@ public final class TermLifecycle {
 
 	private void lost() {
 		if (!this.over) {
-			boolean heldUp = this.context.engine().monitor().lossCause(this.gate.lease()) == LossCause.HELD_UP;
+			boolean heldUp = this.lease.held().lossCause() == LossCause.HELD_UP;
 			RevokeCause cause = heldUp ? RevokeCause.EXPIRED : RevokeCause.QUORUM_LOST;
-			if (this.gate.lease() instanceof CallerLease lease && lease.isLossSimulated()) {
+			if (this.lease.held().isLossSimulated()) {
 				this.log.lostInTest(cause);
 			}
 			else {

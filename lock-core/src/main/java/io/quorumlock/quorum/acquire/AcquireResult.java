@@ -3,18 +3,19 @@ package io.quorumlock.quorum.acquire;
 import java.time.Duration;
 import java.util.List;
 
-import io.quorumlock.Lease;
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.LockName;
 import io.quorumlock.NodeVote;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.status.HolderOrWaiter;
-import org.jspecify.annotations.Nullable;
 
 /** The outcome of an acquisition. */
 public sealed interface AcquireResult {
 
 	/** The lock is held. */
-	record Acquired(Lease lease) implements AcquireResult {
+	record Acquired(CallerLease lease) implements AcquireResult {
 	}
 
 	/**

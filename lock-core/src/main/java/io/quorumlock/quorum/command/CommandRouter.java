@@ -1,7 +1,6 @@
 package io.quorumlock.quorum.command;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -9,17 +8,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-import io.quorumlock.node.Answer;
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.node.LineCodec;
 import io.quorumlock.node.Mailbox;
-import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.lease.LeaseGroups;
-import io.quorumlock.quorum.link.NodeResultCollector;
-import io.quorumlock.quorum.link.QuorumWait;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Timers;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends commands to other instances, and receives those that wait in the mailbox.
@@ -41,6 +37,8 @@ public final class CommandRouter {
 
 	private final VotingNodes nodes;
 
+	private final MessageChannels channels;
+
 	private final Entropy entropy;
 
 	/** Is {@code null} unless all nodes may be unable to pass messages. */
@@ -49,8 +47,9 @@ public final class CommandRouter {
 	private final @Nullable MailboxPoller poller;
 
 	/** Creates a router that accepts no commands yet. */
-	public CommandRouter(VotingNodes nodes, LeaseGroups groups, Entropy entropy) {
+	public CommandRouter(VotingNodes nodes, MessageChannels channels, LeaseGroups groups, Entropy entropy) {
 		this.nodes = nodes;
+		this.channels = channels;
 		this.entropy = entropy;
 		this.mailbox = nodes.links().stream().allMatch((link) -> link.mailbox().isPresent())
 				? nodes.link(0).mailbox().orElseThrow() : null;
@@ -90,7 +89,7 @@ public final class CommandRouter {
 	 * @return a stage that completes on the engine thread, and never exceptionally
 	 */
 	public CompletionStage<Delivery> send(CommandKind kind, String to, String channel, String text) {
-		return send(kind, to, channel, text, () -> publish(channel, text));
+		return send(kind, to, channel, text, () -> this.channels.publish(channel, text));
 	}
 
 	/**
@@ -140,29 +139,6 @@ public final class CommandRouter {
 		return (this.mailbox == null) ? CompletableFuture.completedStage(Delivery.UNREACHABLE)
 				: this.mailbox.saveCommand(to, this.entropy.id(), LineCodec.join(kind.word(), text))
 					.thenApply((saved) -> Delivery.SAVED);
-	}
-
-	/**
-	 * Publishes a message, and reports whether any node has taken it. A node refuses it
-	 * if this instance may not publish.
-	 */
-	public CompletionStage<Delivery> publish(String channel, String text) {
-		CompletableFuture<Delivery> result = new CompletableFuture<>();
-		NodeResultCollector<Answer> poll = new NodeResultCollector<>(this.nodes.size(),
-				(answers) -> delivery(answers) == Delivery.SENT, (answers) -> result.complete(delivery(answers)));
-		QuorumWait wait = this.nodes.quorumWait();
-		for (int i = 0; i < this.nodes.size(); i++) {
-			int node = i;
-			wait.send(node, new Operation.Announce(channel, text), (answer) -> poll.add(node, answer));
-		}
-		return result;
-	}
-
-	private static Delivery delivery(List<@Nullable Answer> answers) {
-		if (answers.stream().anyMatch(Answer.Ok.class::isInstance)) {
-			return Delivery.SENT;
-		}
-		return answers.stream().allMatch(Answer.Failed.class::isInstance) ? Delivery.UNREACHABLE : Delivery.UNCONFIRMED;
 	}
 
 }

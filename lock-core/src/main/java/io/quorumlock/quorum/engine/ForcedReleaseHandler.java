@@ -1,6 +1,7 @@
 package io.quorumlock.quorum.engine;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,9 +15,12 @@ import io.quorumlock.event.ForcedReleaseRequested;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.command.CommandKind;
+import io.quorumlock.quorum.command.CommandRouter;
+import io.quorumlock.quorum.command.MessageChannels;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumLease;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.status.NodeOwnerReport;
 
 /**
@@ -26,21 +30,25 @@ import io.quorumlock.status.NodeOwnerReport;
  */
 final class ForcedReleaseHandler {
 
-	private final LockEngine engine;
-
-	private final LockMonitor monitor;
-
-	private final LockListener events;
+	private final QuorumSettings settings;
 
 	private final LeaseGroups groups;
 
+	private final LockListener events;
+
+	private final MessageChannels channels;
+
+	private final CommandRouter commands;
+
 	private boolean accepts;
 
-	ForcedReleaseHandler(LockEngine engine, LockMonitor monitor, LockListener events, LeaseGroups groups) {
-		this.engine = engine;
-		this.monitor = monitor;
-		this.events = events;
+	ForcedReleaseHandler(QuorumSettings settings, LeaseGroups groups, LockListener events, MessageChannels channels,
+			CommandRouter commands) {
+		this.settings = settings;
 		this.groups = groups;
+		this.events = events;
+		this.channels = channels;
+		this.commands = commands;
 	}
 
 	/**
@@ -56,26 +64,27 @@ final class ForcedReleaseHandler {
 	}
 
 	/**
-	 * Asks the nodes which instance holds a lock, and asks that instance to release it.
+	 * Asks the instance that holds a lock to release it.
+	 * @param reports what the nodes have said about the holder
 	 * @return a stage with the outcome, which is empty if the nodes name no other
 	 * instance with that token
 	 */
-	CompletionStage<Optional<ForcedReleaseReport>> request(LockName lock, FencingToken token) {
-		return this.monitor.queryOwner(lock)
-			.thenCompose((reports) -> reports.stream()
-				.filter((node) -> token.equals(node.token()))
-				.map(NodeOwnerReport::holder)
-				.filter(Objects::nonNull)
-				.filter((instance) -> !instance.equals(self()))
-				.findFirst()
-				.map((holder) -> request(lock, token, holder).thenApply(Optional::of))
-				.orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
+	CompletionStage<Optional<ForcedReleaseReport>> request(LockName lock, FencingToken token,
+			List<NodeOwnerReport> reports) {
+		return reports.stream()
+			.filter((node) -> token.equals(node.token()))
+			.map(NodeOwnerReport::holder)
+			.filter(Objects::nonNull)
+			.filter((instance) -> !instance.equals(self()))
+			.findFirst()
+			.map((holder) -> request(lock, token, holder).thenApply(Optional::of))
+			.orElseGet(() -> CompletableFuture.completedStage(Optional.empty()));
 	}
 
 	private CompletionStage<ForcedReleaseReport> request(LockName lock, FencingToken token, String holder) {
-		String name = this.engine.settings().fullNames(lock).get(0);
+		String name = this.settings.fullNames(lock).get(0);
 		String text = new ForcedReleaseRequest(holder, self(), token, name).text();
-		return this.monitor.commands().send(CommandKind.FORCE, holder, channel(), text).thenApply((delivery) -> {
+		return this.commands.send(CommandKind.FORCE, holder, channel(), text).thenApply((delivery) -> {
 			if (!delivery.isRefusal()) {
 				this.events.onEvent(new ForcedReleaseRequested(lock, token, self(), holder));
 			}
@@ -90,8 +99,8 @@ final class ForcedReleaseHandler {
 	void accept() {
 		if (!this.accepts) {
 			this.accepts = true;
-			this.engine.listen(channel(), (text) -> heard(text, Duration.ZERO));
-			this.monitor.commands().accept(CommandKind.FORCE, this::heard);
+			this.channels.listen(channel(), (text) -> heard(text, Duration.ZERO));
+			this.commands.accept(CommandKind.FORCE, this::heard);
 		}
 	}
 
@@ -123,7 +132,7 @@ final class ForcedReleaseHandler {
 	}
 
 	private boolean isMeant(QuorumLease lease, String name) {
-		return this.engine.settings().fullNames(ReadWriteLockNames.whole(lease.lock())).contains(name);
+		return this.settings.fullNames(ReadWriteLockNames.whole(lease.lock())).contains(name);
 	}
 
 	private static boolean isHeld(QuorumLease lease, FencingToken token) {
@@ -146,11 +155,11 @@ final class ForcedReleaseHandler {
 	}
 
 	private String self() {
-		return this.engine.settings().instanceId();
+		return this.settings.instanceId();
 	}
 
 	private String channel() {
-		return "locks:" + this.engine.settings().namespace();
+		return "locks:" + this.settings.namespace();
 	}
 
 }

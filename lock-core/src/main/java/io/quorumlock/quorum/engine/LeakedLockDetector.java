@@ -2,7 +2,6 @@ package io.quorumlock.quorum.engine;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 
-import io.quorumlock.Lease;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.lease.CallerLease;
 
@@ -30,7 +29,7 @@ public final class LeakedLockDetector {
 	 */
 	public AcquireResult expect(AcquireResult result) {
 		if (result instanceof AcquireResult.Acquired acquired) {
-			((CallerLease) acquired.lease()).expectFrom(Thread.currentThread());
+			acquired.lease().expectFrom(Thread.currentThread());
 			schedulePoll();
 		}
 		return result;
@@ -45,8 +44,7 @@ public final class LeakedLockDetector {
 	private void poll() {
 		// Reset first, so that a lease acquired meanwhile is checked too
 		this.isScheduled.set(false);
-		for (Lease held : this.engine.leases()) {
-			CallerLease callerLease = (CallerLease) held;
+		for (CallerLease callerLease : this.engine.monitor().leases()) {
 			Thread thread = callerLease.expectedFrom();
 			if (thread != null && callerLease.isLive()) {
 				if (thread.isAlive()) {

@@ -5,68 +5,74 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.Checkpoint;
 import io.quorumlock.FencingToken;
-import io.quorumlock.Lease;
 import io.quorumlock.LockName;
-import io.quorumlock.LossCause;
+import io.quorumlock.QuorumHealth;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.HeldLockQuery;
 import io.quorumlock.quorum.acquire.OwnerQuery;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.quorum.command.CommandRouter;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.lease.ClosedManagerFailure;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumCheckpoint;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.queue.LockQueues;
 import io.quorumlock.quorum.readwrite.ReadWriteLockView;
+import io.quorumlock.quorum.readwrite.ReadWriteLocks;
+import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.sync.StateSync;
 import io.quorumlock.status.HeldLocks;
 import io.quorumlock.status.LockStatus;
 import io.quorumlock.status.NodeOwnerReport;
 import io.quorumlock.status.NodeStatistics;
 import io.quorumlock.status.NodeSyncStatus;
-import org.jspecify.annotations.Nullable;
+import io.quorumlock.time.EngineThread;
 
 /**
  * Reports the state of an engine's locks and nodes, and lets an operator take locks away
- * from their holders. This class is thread-safe.
+ * from their holders. Any thread may call a method of this class, unless the method says
+ * otherwise.
  */
 public final class LockMonitor {
 
-	private final LockEngine engine;
+	private final QuorumSettings settings;
+
+	private final EngineThread thread;
+
+	private final VotingNodes nodes;
+
+	private final LeaseGroups groups;
+
+	private final StateSync sync;
 
 	private final LockListeners events;
 
 	private final LockQueues queues;
 
-	private final VotingNodes nodes;
-
-	private final CommandRouter commands;
+	private final ReadWriteLocks readWrite;
 
 	private final ForcedReleaseHandler forced;
 
-	private final StateSync sync;
-
-	LockMonitor(LockEngine engine, LockListeners events, LockQueues queues, VotingNodes nodes, LeaseGroups groups,
-			StateSync sync) {
-		this.engine = engine;
+	LockMonitor(VotingNodes nodes, LeaseGroups groups, StateSync sync, LockListeners events, LockQueues queues,
+			ReadWriteLocks readWrite, ForcedReleaseHandler forced) {
+		this.settings = queues.settings();
+		this.thread = nodes.thread();
+		this.nodes = nodes;
+		this.groups = groups;
+		this.sync = sync;
 		this.events = events;
 		this.queues = queues;
-		this.nodes = nodes;
-		this.sync = sync;
-		this.commands = new CommandRouter(nodes, groups, engine.entropy());
-		this.forced = new ForcedReleaseHandler(engine, this, events, groups);
-	}
-
-	/** Returns the way of commands to and from other instances. */
-	public CommandRouter commands() {
-		return this.commands;
+		this.readWrite = readWrite;
+		this.forced = forced;
 	}
 
 	/**
@@ -83,7 +89,24 @@ public final class LockMonitor {
 	 * @return the status of each lock, in no particular order
 	 */
 	public List<LockStatus> locks() {
-		return Stream.concat(this.queues.status().stream(), this.engine.readWrite().status()).toList();
+		return Stream.concat(this.queues.status().stream(), this.readWrite.status()).toList();
+	}
+
+	/**
+	 * Returns the leases that are held or about to be released. Only the engine thread
+	 * may call this method.
+	 * @return the leases, in no particular order
+	 */
+	public List<CallerLease> leases() {
+		return this.groups.leases().flatMap((lease) -> lease.callers().stream()).toList();
+	}
+
+	/**
+	 * Checks the health of every node.
+	 * @param result called once on the engine thread, with the answers that came in time
+	 */
+	public void probe(Consumer<QuorumHealth> result) {
+		this.thread.run(() -> new HealthCheck(this.nodes).start(result), ClosedManagerFailure::raise);
 	}
 
 	/**
@@ -113,9 +136,15 @@ public final class LockMonitor {
 		return this.nodes.servers().conflict();
 	}
 
-	/** Returns why a lease was lost, or {@code null} if it was not lost. */
-	public @Nullable LossCause lossCause(Lease lease) {
-		return ((CallerLease) lease).lossCause();
+	/**
+	 * Finds the holder of a lock on which a quorum of nodes agrees, without changing
+	 * anything.
+	 * @param result called once on the engine thread, as soon as a quorum names the same
+	 * holder, or when all nodes have answered or timed out
+	 */
+	public void findHolder(LockName lock, Consumer<OwnerReport> result) {
+		String name = this.settings.fullName(lock);
+		this.thread.run(() -> new OwnerQuery(this.nodes).start(name, result), ClosedManagerFailure::raise);
 	}
 
 	/**
@@ -125,11 +154,10 @@ public final class LockMonitor {
 	 */
 	public CompletionStage<List<NodeOwnerReport>> queryOwner(LockName lock) {
 		// Refuses a lock with several keys on the caller's thread
-		this.engine.settings().fullName(lock);
+		this.settings.fullName(lock);
 		CompletableFuture<List<NodeOwnerReport>> result = new CompletableFuture<>();
-		this.engine.thread()
-			.run(() -> ReadWriteLockView.queryOwner(lock, this.nodes, this.engine.settings(), result::complete),
-					() -> result.cancel(false));
+		this.thread.run(() -> ReadWriteLockView.queryOwner(lock, this.nodes, this.settings, result::complete),
+				() -> result.cancel(false));
 		return result;
 	}
 
@@ -139,11 +167,10 @@ public final class LockMonitor {
 	 * @return a stage that completes on the engine thread
 	 */
 	public CompletionStage<Boolean> isHeldInStore(LockName lock, long token) {
-		String name = this.engine.settings().fullNames(lock).get(0);
-		String self = this.engine.settings().instanceId();
+		String name = this.settings.fullNames(lock).get(0);
+		String self = this.settings.instanceId();
 		CompletableFuture<OwnerReport> report = new CompletableFuture<>();
-		this.engine.thread()
-			.run(() -> new OwnerQuery(this.nodes).start(name, report::complete), () -> report.cancel(false));
+		this.thread.run(() -> new OwnerQuery(this.nodes).start(name, report::complete), () -> report.cancel(false));
 		// After a hand-off, the caller has a higher token than the store reports
 		return report.thenApply((found) -> found.holder() != null && found.holder().instanceId().equals(self)
 				&& found.holder().token() <= token);
@@ -154,7 +181,7 @@ public final class LockMonitor {
 	 * thread.
 	 */
 	public CompletableFuture<Optional<Checkpoint.Saved>> queryValue(LockName lock, String key) {
-		String name = this.engine.settings().fullNames(lock).get(0);
+		String name = this.settings.fullNames(lock).get(0);
 		return QuorumCheckpoint.query(lock, new Operation.QueryValue(name, key), this.nodes);
 	}
 
@@ -166,12 +193,11 @@ public final class LockMonitor {
 	 */
 	public CompletionStage<HeldLocks> heldLocks() {
 		CompletableFuture<List<HeldLockQuery.@Nullable Listing>> result = new CompletableFuture<>();
-		this.engine.thread()
-			.run(() -> new HeldLockQuery(this.nodes, this.engine.settings()).start(result::complete),
-					() -> result.cancel(false));
+		this.thread.run(() -> new HeldLockQuery(this.nodes, this.settings).start(result::complete),
+				() -> result.cancel(false));
 		return result.thenApplyAsync(
 				(found) -> ReadWriteLockView.fold(HeldLockQuery.combine(found, this.nodes.quorum())),
-				this.engine::callBack);
+				this.thread::callBack);
 	}
 
 	/**
@@ -182,8 +208,7 @@ public final class LockMonitor {
 	 */
 	public CompletionStage<Boolean> forceRelease(LockName lock, FencingToken token) {
 		CompletableFuture<Boolean> result = new CompletableFuture<>();
-		this.engine.thread()
-			.run(() -> result.complete(this.forced.carryOut(lock, token)), () -> result.complete(false));
+		this.thread.run(() -> result.complete(this.forced.carryOut(lock, token)), () -> result.complete(false));
 		return result;
 	}
 
@@ -195,7 +220,7 @@ public final class LockMonitor {
 	 * instance with that token. It completes on the engine thread
 	 */
 	public CompletionStage<Optional<ForcedReleaseReport>> requestForcedRelease(LockName lock, FencingToken token) {
-		return this.forced.request(lock, token);
+		return queryOwner(lock).thenCompose((reports) -> this.forced.request(lock, token, reports));
 	}
 
 	/**
@@ -203,7 +228,7 @@ public final class LockMonitor {
 	 * locks that this instance holds.
 	 */
 	public void acceptForcedReleases() {
-		this.engine.thread().run(this.forced::accept);
+		this.thread.run(this.forced::accept);
 	}
 
 }

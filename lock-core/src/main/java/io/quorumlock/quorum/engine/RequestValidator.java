@@ -32,11 +32,4 @@ final class RequestValidator {
 		return wait;
 	}
 
-	static void requireHandOverTimeout(Duration timeout) {
-		if (timeout.isNegative() || timeout.compareTo(LeaseRequest.MAX_DURATION) > 0) {
-			throw new IllegalArgumentException(
-					"The timeout of a hand-over must be from zero to 365 days, but was " + timeout);
-		}
-	}
-
 }

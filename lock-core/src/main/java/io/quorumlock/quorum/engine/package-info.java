@@ -2,7 +2,7 @@
  * This package is internal and may change in any version.
  * <p>
  * The locking protocol, which is the same for every store. Begin with {@link LockEngine},
- * which assembles it.
+ * which is its entrance. {@link EngineAssembly} shows which parts it has.
  * <p>
  * The comments in this package and the packages beside it use these words:
  * <ul>

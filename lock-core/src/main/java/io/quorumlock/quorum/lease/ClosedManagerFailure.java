@@ -11,4 +11,9 @@ public final class ClosedManagerFailure {
 				+ "executor or the listener that makes this call earlier");
 	}
 
+	/** Throws the {@link #failure()}. */
+	public static void raise() {
+		throw failure();
+	}
+
 }

@@ -96,10 +96,6 @@ final class PermitQueues {
 		return this.queues.values().stream().flatMap(PermitQueue::status);
 	}
 
-	int size() {
-		return this.queues.size();
-	}
-
 	void close() {
 		this.queues.values().forEach(PermitQueue::close);
 	}

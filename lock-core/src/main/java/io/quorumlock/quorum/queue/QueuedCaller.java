@@ -132,7 +132,7 @@ public final class QueuedCaller {
 
 	private LeaseEvent event(AcquireResult outcome) {
 		if (outcome instanceof AcquireResult.Acquired acquired) {
-			CallerLease lease = (CallerLease) acquired.lease();
+			CallerLease lease = acquired.lease();
 			return new LeaseEvent.Acquired(lease.lock(), lease.fencingToken(), waited(), lease.source());
 		}
 		return refused((outcome instanceof AcquireResult.Contended) ? Reason.CONTENDED

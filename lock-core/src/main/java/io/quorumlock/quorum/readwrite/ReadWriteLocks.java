@@ -210,11 +210,6 @@ public final class ReadWriteLocks {
 		return this.writerQueues.thread();
 	}
 
-	/** Returns the number of locks that are read, plus the number that are written. */
-	public int size() {
-		return this.groups.size() + this.writerQueues.size();
-	}
-
 	/** Returns one status for each lock that is held or waited for. */
 	public Stream<LockStatus> status() {
 		Map<LockName, LockStatus> all = new LinkedHashMap<>();

@@ -43,10 +43,6 @@ public final class Watchdog {
 		this.late = late;
 	}
 
-	public int size() {
-		return this.entries.size();
-	}
-
 	void wakeAfter(long delayNanos, NodeSession session) {
 		long due = this.ticker.nanos() + delayNanos;
 		Alarm before = this.entries.put(session,

@@ -41,7 +41,7 @@ public final class ElectionAccess {
 
 	static LeaderElection election(LockEngine engine, Function<String, RoleSettings> settings,
 			LeadershipListener listener, Function<String, ? extends Executor> mailboxes, LeaderGate.Factory gates) {
-		return new QuorumLeaderElection(engine, settings,
+		return new QuorumLeaderElection(engine.coordination(), settings,
 				(role) -> new RoleEventDispatcher(role, engine.ticker(), listener, mailboxes.apply(role)), gates);
 	}
 

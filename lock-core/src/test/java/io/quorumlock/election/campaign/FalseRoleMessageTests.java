@@ -2,15 +2,16 @@ package io.quorumlock.election.campaign;
 
 import java.time.Duration;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -81,7 +82,7 @@ class FalseRoleMessageTests {
 	}
 
 	private void announce(RoleMessage notice) {
-		this.cluster.client().manager().engine().announce("roles:test", notice.encode());
+		this.cluster.client().manager().engine().coordination().channels().announce("roles:test", notice.encode());
 	}
 
 	private void assertLeads(TestCandidate leader) {

@@ -44,6 +44,8 @@ class ManyCandidatesTests {
 			Candidate candidate = new Candidate("shop-" + i % candidates, 0);
 			messenger.client.manager()
 				.engine()
+				.coordination()
+				.channels()
 				.announce("roles:test",
 						new RoleMessage.CandidateAnnounced(TestCandidate.ROLE, candidate, false).encode());
 			cluster.pass(Duration.ofMillis(1));

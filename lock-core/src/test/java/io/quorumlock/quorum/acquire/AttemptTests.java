@@ -5,20 +5,22 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.FencingToken;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
+import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -76,8 +78,9 @@ class AttemptTests {
 
 	private AcquireResult acquire(List<ScriptedNode> nodes) {
 		SimulatedProcess process = new SimulatedProcess("client", this.world, new SimulatedClock(this.world, 1, 0));
-		LockEngine engine = new LockEngine(nodes, QuorumSettings.defaults("test", "client", 2), process.clock(),
-				process, process, process);
+		LockEngine engine = new EngineAssembly(nodes, QuorumSettings.defaults("test", "client", 2), process.clock(),
+				process, process, process)
+			.engine();
 		List<AcquireResult> results = new ArrayList<>();
 		engine.acquire(LeaseRequest.of("orders"), Duration.ZERO, results::add);
 		this.world.runFor(1_000_000);

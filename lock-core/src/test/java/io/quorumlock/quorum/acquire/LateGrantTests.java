@@ -4,18 +4,20 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.quorum.engine.Call;
+import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;
 import io.quorumlock.time.Timers;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -59,8 +61,9 @@ class LateGrantTests {
 		Cluster cluster = new Cluster(new World(1), 3);
 		Client client = cluster.client();
 		SimulatedProcess process = client.process();
-		LockEngine engine = new LockEngine(client.connections(), client.manager().engine().settings(), process.clock(),
-				new BusyThread(process), process, process);
+		LockEngine engine = new EngineAssembly(client.connections(), client.manager().engine().settings(),
+				process.clock(), new BusyThread(process), process, process)
+			.engine();
 		List<AcquireResult> results = new ArrayList<>();
 		Runnable cancellation = engine.acquire(ORDER, Duration.ofSeconds(1), results::add);
 		cluster.world().schedule(ROUND_TRIP.toNanos(), cancellation);

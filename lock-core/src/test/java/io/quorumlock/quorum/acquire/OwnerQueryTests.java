@@ -4,19 +4,22 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.LockName;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.engine.Call;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.quorum.lease.RoleLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
 import io.quorumlock.status.HolderOrWaiter;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -60,7 +63,7 @@ class OwnerQueryTests {
 	void queryChangesNothing() {
 		Client client = this.cluster.client();
 		queryOwner(client);
-		assertThat(client.manager().engine().watched()).isZero();
+		assertThat(EngineAccess.watched(client.manager().engine())).isZero();
 		this.cluster.hosts().forEach((host) -> assertThat(host.node().occupied()).isEmpty());
 		assertThat(new Call(this.cluster.client()).after(this.cluster, ROUND_TRIP))
 			.isInstanceOf(AcquireResult.Acquired.class);
@@ -73,7 +76,7 @@ class OwnerQueryTests {
 		this.cluster.host(0).crash();
 		this.cluster.host(1).stop();
 		Client client = this.cluster.client();
-		client.manager().engine().queryOwner(ORDER, this.reports::add);
+		client.manager().engine().monitor().findHolder(ORDER, this.reports::add);
 		this.cluster.pass(QuorumSettings.DEFAULT_STORE_TIMEOUT.minusMillis(50));
 		assertThat(this.reports).isEmpty();
 		this.cluster.pass(Duration.ofMillis(50));
@@ -120,7 +123,7 @@ class OwnerQueryTests {
 	void lockWithSeveralKeysIsRefused() {
 		LockEngine engine = this.cluster.client().manager().engine();
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> engine.queryOwner(LockName.of("orders", List.of("1", "2")), this.reports::add));
+			.isThrownBy(() -> engine.monitor().findHolder(LockName.of("orders", List.of("1", "2")), this.reports::add));
 	}
 
 	@Test
@@ -128,16 +131,16 @@ class OwnerQueryTests {
 		Call call = new Call(this.cluster.client());
 		this.cluster.pass(ROUND_TRIP);
 		LockEngine engine = call.client().manager().engine();
-		assertThat(engine.backers(call.lease())).isEqualTo(3);
+		assertThat(new RoleLease(call.lease()).backers()).isEqualTo(3);
 		this.cluster.host(0).crash();
 		this.cluster.pass(Duration.ofSeconds(31));
-		assertThat(engine.backers(call.lease())).isEqualTo(2);
+		assertThat(new RoleLease(call.lease()).backers()).isEqualTo(2);
 		call.lease().release();
-		assertThat(engine.backers(call.lease())).isZero();
+		assertThat(new RoleLease(call.lease()).backers()).isZero();
 	}
 
 	private OwnerReport queryOwner(Client client) {
-		client.manager().engine().queryOwner(ORDER, this.reports::add);
+		client.manager().engine().monitor().findHolder(ORDER, this.reports::add);
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(this.reports).hasSize(1);
 		return this.reports.get(0);

@@ -3,12 +3,13 @@ package io.quorumlock.quorum.engine;
 import java.time.Duration;
 import java.util.List;
 
-import io.quorumlock.Lease;
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
-import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,7 +59,7 @@ public final class Call {
 		return this.result;
 	}
 
-	public Lease lease() {
+	public CallerLease lease() {
 		assertThat(this.result).isInstanceOf(AcquireResult.Acquired.class);
 		return ((AcquireResult.Acquired) this.result).lease();
 	}

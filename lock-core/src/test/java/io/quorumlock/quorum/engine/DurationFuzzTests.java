@@ -5,6 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -22,8 +25,6 @@ import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testkit.Cases;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -125,7 +126,7 @@ class DurationFuzzTests {
 		world.runFor(100_000);
 		assertThat(results).as("each was answered").hasSize(2);
 		assertThat(lease.isHeld()).isFalse();
-		assertThat(first.watched() + second.watched()).isZero();
+		assertThat(EngineAccess.watched(first) + EngineAccess.watched(second)).isZero();
 		assertThat(node.occupied()).isEmpty();
 	}
 
@@ -133,7 +134,7 @@ class DurationFuzzTests {
 		SimulatedProcess process = new SimulatedProcess("client", world, new SimulatedClock(world, 1, 0));
 		SimulatedConnection connection = new SimulatedConnection("node", world, process, new SimulatedHost(node),
 				new Prompt());
-		return new LockEngine(List.of(connection), settings, process.clock(), process, process, process);
+		return new EngineAssembly(List.of(connection), settings, process.clock(), process, process, process).engine();
 	}
 
 	/** So fast that no timeout is too short. */

@@ -2,6 +2,9 @@ package io.quorumlock.quorum.engine;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+
+import org.assertj.core.util.introspection.FieldSupport;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
@@ -86,13 +89,38 @@ public final class EngineAccess {
 		return ((CallerLease) lease).lease().leaseTime();
 	}
 
+	/** Returns how many sessions an engine renews. Call it on the engine thread. */
+	public static int watched(LockEngine engine) {
+		return sizeOf(engine, "watchdog.entries");
+	}
+
+	/** Returns for how many locks an engine keeps a queue or a group of readers. */
+	public static int queued(LockEngine engine) {
+		return sizeOf(engine, "queues.queues") + sizeOf(engine, "queues.permits.queues") + readOrWritten(engine);
+	}
+
+	/** Returns the number of locks that are read, plus the number that are written. */
+	public static int readOrWritten(LockEngine engine) {
+		return sizeOf(engine, "readWrite.groups") + sizeOf(engine, "readWrite.writerQueues.queues")
+				+ sizeOf(engine, "readWrite.writerQueues.permits.queues");
+	}
+
+	private static int sizeOf(LockEngine engine, String fields) {
+		return FieldSupport.EXTRACTION.fieldValue(fields, Map.class, engine.parts).size();
+	}
+
+	/** Ends a lease as if it could not be renewed. */
+	public static void revoke(Lease lease) {
+		((CallerLease) lease).simulateLoss();
+	}
+
 	/**
 	 * Ends an engine as an application does that ends in good order: what it holds is
 	 * released first.
 	 * @param engine the engine
 	 */
 	public static void end(LockEngine engine) {
-		engine.leases().forEach(Lease::release);
+		engine.monitor().leases().forEach(Lease::release);
 		engine.close(Duration.ZERO);
 	}
 

@@ -4,15 +4,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -88,7 +89,7 @@ class EngineCloseTests {
 		other.lease().release();
 		this.cluster.pass(Duration.ofSeconds(5).plus(ROUND_TRIP));
 		assertThat(closed.toCompletableFuture()).isCompleted();
-		assertThat(call.client().manager().engine().watched()).isZero();
+		assertThat(EngineAccess.watched(call.client().manager().engine())).isZero();
 		assertThat(occupied()).containsExactly("test/orders/42");
 		this.cluster.pass(Duration.ofSeconds(29));
 		assertThat(call.lease().isHeld()).isTrue();

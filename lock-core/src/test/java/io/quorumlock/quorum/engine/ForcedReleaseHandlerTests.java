@@ -5,6 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.FencingToken;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -17,10 +22,6 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -130,7 +131,11 @@ class ForcedReleaseHandlerTests {
 		monitor(this.holder).acceptForcedReleases();
 		Call call = held(this.holder);
 		long token = call.lease().fencingToken().value();
-		this.asker.manager().engine().announce("locks:test", text.formatted(token, token + 1, "test/orders/42 a"));
+		this.asker.manager()
+			.engine()
+			.coordination()
+			.channels()
+			.announce("locks:test", text.formatted(token, token + 1, "test/orders/42 a"));
 		this.cluster.pass(MOMENT);
 		assertThat(call.lease().isHeld()).isTrue();
 	}
@@ -142,10 +147,14 @@ class ForcedReleaseHandlerTests {
 		FencingToken token = first.lease().fencingToken();
 		first.lease().release();
 		Call successor = held(this.holder);
-		this.asker.manager().engine().announce("locks:test", text(token));
+		this.asker.manager().engine().coordination().channels().announce("locks:test", text(token));
 		this.cluster.pass(MOMENT);
 		assertThat(successor.lease().isHeld()).isTrue();
-		this.asker.manager().engine().announce("locks:test", text(successor.lease().fencingToken()));
+		this.asker.manager()
+			.engine()
+			.coordination()
+			.channels()
+			.announce("locks:test", text(successor.lease().fencingToken()));
 		this.cluster.pass(MOMENT);
 		assertThat(successor.lease().isHeld()).isFalse();
 	}

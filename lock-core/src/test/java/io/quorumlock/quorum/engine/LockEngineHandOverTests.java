@@ -4,13 +4,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.lease.RoleLease;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
 import io.quorumlock.status.HolderOrWaiter;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -42,7 +44,7 @@ class LockEngineHandOverTests {
 	}
 
 	private boolean handOver(Call call, Duration timeout) {
-		return engine(this.ann).handOver(call.lease(), "client-2", timeout, () -> this.signals.add("sent"));
+		return new RoleLease(call.lease()).handOver("client-2", timeout, () -> this.signals.add("sent"));
 	}
 
 	private static LockEngine engine(Client client) {
@@ -55,12 +57,12 @@ class LockEngineHandOverTests {
 		assertThat(handOver(first, TIMEOUT)).isTrue();
 		assertThat(this.signals).containsExactly("sent");
 		assertThat(first.lease().isHeld()).isFalse();
-		assertThat(engine(this.ann).leases()).isEmpty();
+		assertThat(engine(this.ann).monitor().leases()).isEmpty();
 		Call second = new Call(this.bob);
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(second.lease().isHeld()).isTrue();
 		assertThat(second.lease().fencingToken()).isGreaterThan(first.lease().fencingToken());
-		assertThat(engine(this.bob).backers(second.lease())).isEqualTo(3);
+		assertThat(new RoleLease(second.lease()).backers()).isEqualTo(3);
 		assertThat(new Call(this.cat).after(this.cluster, ROUND_TRIP)).isInstanceOfSatisfying(
 				AcquireResult.Contended.class,
 				(contended) -> assertThat(contended.holder()).extracting(HolderOrWaiter::instanceId)
@@ -72,8 +74,8 @@ class LockEngineHandOverTests {
 		handOver(held(), TIMEOUT);
 		Call second = new Call(this.bob);
 		this.cluster.pass(Duration.ofMinutes(5));
-		assertThat(engine(this.bob).backers(second.lease())).isEqualTo(3);
-		assertThat(engine(this.ann).watched()).isZero();
+		assertThat(new RoleLease(second.lease()).backers()).isEqualTo(3);
+		assertThat(EngineAccess.watched(engine(this.ann))).isZero();
 		assertThat(this.signals).containsExactly("sent");
 		assertThat(new Call(this.cat).after(this.cluster, ROUND_TRIP)).isInstanceOf(AcquireResult.Contended.class);
 	}
@@ -92,7 +94,7 @@ class LockEngineHandOverTests {
 		handOver(held(), TIMEOUT);
 		this.cluster.pass(Duration.ofMinutes(2));
 		this.cluster.hosts().forEach((host) -> assertThat(host.node().occupied()).isEmpty());
-		assertThat(engine(this.ann).watched()).isZero();
+		assertThat(EngineAccess.watched(engine(this.ann))).isZero();
 	}
 
 	@Test
@@ -103,7 +105,7 @@ class LockEngineHandOverTests {
 		this.cluster.hosts().forEach((host) -> assertThat(host.node().occupied()).isEmpty());
 		assertThat(new Call(this.cat).after(this.cluster, ROUND_TRIP)).isInstanceOf(AcquireResult.Acquired.class);
 		this.cluster.pass(Duration.ofHours(2));
-		assertThat(engine(this.ann).watched()).isZero();
+		assertThat(EngineAccess.watched(engine(this.ann))).isZero();
 	}
 
 	@Test
@@ -146,7 +148,7 @@ class LockEngineHandOverTests {
 		assertThat(handOver(released, TIMEOUT)).isFalse();
 		this.cluster.pass(ROUND_TRIP);
 		Call revoked = held();
-		engine(this.ann).revoke(revoked.lease());
+		EngineAccess.revoke(revoked.lease());
 		assertThat(handOver(revoked, TIMEOUT)).isFalse();
 		this.cluster.pass(ROUND_TRIP);
 		Call handedOver = held();
@@ -170,7 +172,7 @@ class LockEngineHandOverTests {
 	void lockIsReservedWhenTheAnnouncementArrives() {
 		Call first = held();
 		List<AcquireResult> results = new ArrayList<>();
-		engine(this.bob).listen("leader", (text) -> {
+		engine(this.bob).coordination().channels().listen("leader", (text) -> {
 			this.signals.add(text);
 			if (results.isEmpty()) {
 				results.add(new AcquireResult.Closed());
@@ -178,8 +180,8 @@ class LockEngineHandOverTests {
 			}
 		});
 		this.cluster.pass(ROUND_TRIP);
-		engine(this.ann).handOver(first.lease(), "client-2", TIMEOUT,
-				() -> engine(this.ann).announce("leader", "client-2"));
+		new RoleLease(first.lease()).handOver("client-2", TIMEOUT,
+				() -> engine(this.ann).coordination().channels().announce("leader", "client-2"));
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(this.signals).containsExactly("client-2", "client-2", "client-2");
 		this.cluster.pass(ROUND_TRIP);
@@ -188,16 +190,16 @@ class LockEngineHandOverTests {
 
 	@Test
 	void announcementReachesAllInstancesUntilTheyClose() {
-		engine(this.ann).listen("leader", (text) -> this.signals.add("ann " + text));
-		engine(this.bob).listen("leader", (text) -> this.signals.add("bob " + text));
-		engine(this.cat).listen("other", (text) -> this.signals.add("cat " + text));
+		engine(this.ann).coordination().channels().listen("leader", (text) -> this.signals.add("ann " + text));
+		engine(this.bob).coordination().channels().listen("leader", (text) -> this.signals.add("bob " + text));
+		engine(this.cat).coordination().channels().listen("other", (text) -> this.signals.add("cat " + text));
 		this.cluster.pass(ROUND_TRIP);
 		this.cluster.host(0).crash();
-		engine(this.ann).announce("leader", "1");
+		engine(this.ann).coordination().channels().announce("leader", "1");
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(this.signals).containsExactlyInAnyOrder("ann 1", "ann 1", "bob 1", "bob 1");
 		engine(this.bob).close(Duration.ZERO);
-		engine(this.ann).announce("leader", "2");
+		engine(this.ann).coordination().channels().announce("leader", "2");
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(this.signals).hasSize(6).endsWith("ann 2", "ann 2");
 	}
@@ -207,10 +209,10 @@ class LockEngineHandOverTests {
 		Call first = held();
 		LockEngine engine = engine(this.ann);
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> engine.handOver(first.lease(), "client-2", Duration.ofNanos(-1), () -> {
+			.isThrownBy(() -> new RoleLease(first.lease()).handOver("client-2", Duration.ofNanos(-1), () -> {
 			}));
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> engine.handOver(first.lease(), "not an id", TIMEOUT, () -> {
+			.isThrownBy(() -> new RoleLease(first.lease()).handOver("not an id", TIMEOUT, () -> {
 			}));
 		assertThat(first.lease().isHeld()).isTrue();
 	}

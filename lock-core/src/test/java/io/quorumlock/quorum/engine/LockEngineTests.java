@@ -4,6 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -19,10 +24,6 @@ import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.World;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.testing.RecordedLog;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -397,7 +398,7 @@ class LockEngineTests {
 		cluster.pass(Duration.ofMinutes(2));
 		assertThat(second.result()).isNull();
 		cluster.hosts().forEach((host) -> assertThat(host.node().occupied()).isEmpty());
-		assertThat(second.client().manager().engine().watched()).isZero();
+		assertThat(EngineAccess.watched(second.client().manager().engine())).isZero();
 	}
 
 	@Test
@@ -407,7 +408,7 @@ class LockEngineTests {
 		cluster.pass(ROUND_TRIP);
 		call.lease().release();
 		cluster.pass(Duration.ofMinutes(2));
-		assertThat(call.client().manager().engine().watched()).isZero();
+		assertThat(EngineAccess.watched(call.client().manager().engine())).isZero();
 		cluster.hosts().forEach((host) -> assertThat(host.node().occupied()).isEmpty());
 	}
 
@@ -457,9 +458,10 @@ class LockEngineTests {
 		Cluster cluster = new Cluster(this.world, 1);
 		LockEngine engine = cluster.client().manager().engine();
 		List<String> heard = new ArrayList<>();
-		engine.listen("news", heard::add);
+		engine.coordination().channels().listen("news", heard::add);
 		try (RecordedLog log = new RecordedLog(NodeLink.class.getName())) {
-			List.of("v2 first", "v2", "second").forEach((text) -> engine.announce("news", text));
+			List.of("v2 first", "v2", "second")
+				.forEach((text) -> engine.coordination().channels().announce("news", text));
 			cluster.pass(ROUND_TRIP);
 			assertThat(heard).containsExactly("v2", "second");
 			assertThat(log.lines()).containsExactly("DEBUG Ignoring a message of a newer version (format 2)");
@@ -477,7 +479,7 @@ class LockEngineTests {
 		cluster.pass(ROUND_TRIP);
 		assertThat(closed[0]).isTrue();
 		cluster.hosts().forEach((host) -> assertThat(host.node().occupied()).isEmpty());
-		assertThat(call.client().manager().engine().watched()).isZero();
+		assertThat(EngineAccess.watched(call.client().manager().engine())).isZero();
 		assertThat(new Call(call.client()).result()).isInstanceOf(AcquireResult.Closed.class);
 	}
 

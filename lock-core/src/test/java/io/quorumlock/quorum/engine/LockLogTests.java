@@ -67,8 +67,11 @@ class LockLogTests {
 	@Test
 	void heldLocksExceptRolesAreNamedWhenTheManagerIsClosed() {
 		Call call = new Call(this.client);
-		this.client.manager().engine().acquire(LeaseRequest.of(LockName.ofRole("any")), SECOND, 0, (result) -> {
-		});
+		this.client.manager()
+			.engine()
+			.coordination()
+			.acquire(LeaseRequest.of(LockName.ofRole("any")), SECOND, (result) -> {
+			});
 		this.cluster.pass(SECOND);
 		this.client.manager().engine().close(SECOND);
 		this.cluster.pass(SECOND.multipliedBy(2));

@@ -4,6 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.FencingToken;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -25,8 +28,6 @@ import io.quorumlock.status.LockStatus;
 import io.quorumlock.status.NodeOwnerReport;
 import io.quorumlock.status.NodeOwnerReport.State;
 import io.quorumlock.status.NodeStatistics;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -195,7 +196,7 @@ class LockMonitorTests {
 			.minusMillis(20));
 		this.cluster.host(2).stop();
 		for (int i = 0; i < 8; i++) {
-			this.client.manager().engine().probe((health) -> {
+			this.client.manager().engine().monitor().probe((health) -> {
 			});
 			this.cluster.pass(Duration.ofMillis(5));
 		}

@@ -34,7 +34,7 @@ public class Production implements Variant {
 	@Override
 	public LockEngine engine(List<? extends LeaseNode> nodes, QuorumSettings settings, SimulatedProcess process) {
 		EngineParts parts = parts();
-		return new LockEngine(nodes, settings, process.clock(), process, process, process) {
+		return new EngineAssembly(nodes, settings, process.clock(), process, process, process) {
 
 			@Override
 			NodeLink createLink(LeaseNode node, LinkSettings links, Ticker ticker, Timers timers) {
@@ -82,7 +82,7 @@ public class Production implements Variant {
 				return parts.numbers().getAsLong();
 			}
 
-		};
+		}.engine();
 	}
 
 	protected RollCallRules rollCallRules() {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
@@ -27,7 +26,7 @@ public final class QuorumLeases {
 			calls.add(new Call(client, LeaseRequest.of("orders", "order-" + key)));
 		}
 		cluster.pass(Duration.ofMillis(1));
-		return calls.stream().map((call) -> ((CallerLease) call.lease()).lease()).toList();
+		return calls.stream().map((call) -> call.lease().lease()).toList();
 	}
 
 }

@@ -18,6 +18,11 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
+
 import io.quorumlock.Checkpoint;
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
@@ -42,10 +47,6 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Ticker;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -466,7 +467,7 @@ class QuorumLockManagerTests {
 	}
 
 	private int queued(QuorumLockManager own) {
-		return CompletableFuture.supplyAsync(own.engine()::queued, this.loop).join();
+		return CompletableFuture.supplyAsync(() -> EngineAccess.queued(own.engine()), this.loop).join();
 	}
 
 	private QuorumLockManager manager(String instance) {

@@ -5,6 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.NodeVote.Vote;
@@ -18,9 +22,6 @@ import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -68,7 +69,7 @@ class SlowStoreTests {
 				.isInstanceOf(AcquireResult.Acquired.class);
 		}
 		List<QuorumHealth> health = new ArrayList<>();
-		client.manager().engine().probe(health::add);
+		client.manager().engine().monitor().probe(health::add);
 		cluster.pass(ROUND_TRIP);
 		assertThat(health).singleElement().matches(QuorumHealth::hasQuorum);
 		assertThat(failures(client)).isEqualTo(failed);
@@ -220,7 +221,7 @@ class SlowStoreTests {
 		Client client = cluster.client((settings) -> settings.withStoreTimeout(Duration.ofMinutes(1)));
 		cluster.host(0).stop();
 		List<QuorumHealth> health = new ArrayList<>();
-		client.manager().engine().probe(health::add);
+		client.manager().engine().monitor().probe(health::add);
 		cluster.pass(STORE_TIMEOUT);
 		assertThat(health).singleElement().matches((each) -> !each.hasQuorum());
 	}

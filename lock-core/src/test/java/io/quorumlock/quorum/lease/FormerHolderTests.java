@@ -2,8 +2,10 @@ package io.quorumlock.quorum.lease;
 
 import java.time.Duration;
 
-import io.quorumlock.testing.SteppedEngine;
 import org.junit.jupiter.api.Test;
+
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.testing.SteppedEngine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +25,7 @@ class FormerHolderTests {
 
 	@Test
 	void revokingAReleasedLeaseEndsNothing() {
-		assertHarmlessAfterHandOff(() -> this.engine.engine().revoke(this.former));
+		assertHarmlessAfterHandOff(() -> EngineAccess.revoke(this.former));
 	}
 
 	private void assertHarmlessAfterHandOff(Runnable late) {

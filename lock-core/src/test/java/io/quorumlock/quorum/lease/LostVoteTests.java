@@ -5,6 +5,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
@@ -12,13 +14,13 @@ import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.Call;
+import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -99,8 +101,9 @@ class LostVoteTests {
 
 	private LockEngine engine(List<? extends LeaseNode> nodes) {
 		SimulatedProcess process = this.client.process();
-		return new LockEngine(nodes, this.client.manager().engine().settings(), process.clock(), process, process,
-				process);
+		return new EngineAssembly(nodes, this.client.manager().engine().settings(), process.clock(), process, process,
+				process)
+			.engine();
 	}
 
 	private static void assertOneHolds(Call one, Call other) {

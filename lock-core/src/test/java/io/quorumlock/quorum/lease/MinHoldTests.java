@@ -3,16 +3,18 @@ package io.quorumlock.quorum.lease;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.Call;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -94,7 +96,7 @@ class MinHoldTests {
 		client.manager().engine().close(Duration.ZERO).thenRun(() -> closed[0] = true);
 		this.cluster.pass(ROUND_TRIP.multipliedBy(3));
 		assertThat(closed[0]).isTrue();
-		assertThat(client.manager().engine().watched()).isZero();
+		assertThat(EngineAccess.watched(client.manager().engine())).isZero();
 		client.process().kill();
 		this.cluster.pass(Duration.ofSeconds(24));
 		assertThat(this.cluster.host(0).node().occupied()).contains("test/report", "test/mail")

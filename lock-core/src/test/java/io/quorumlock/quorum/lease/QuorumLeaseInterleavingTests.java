@@ -4,14 +4,16 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.LossCause;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.testing.Race;
 import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testing.WatchedLease;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -67,7 +69,7 @@ class QuorumLeaseInterleavingTests {
 			engine.assertEndedOnce(holder);
 			// The next caller must be told without asking its lease
 			boolean handedOn = next.lease().lease() == lease.lease();
-			assertThat(engine.engine().queued()).isEqualTo(handedOn ? 0 : 1);
+			assertThat(EngineAccess.queued(engine.engine())).isEqualTo(handedOn ? 0 : 1);
 			assertThat(next.lease().isHeld()).isEqualTo(!handedOn);
 			assertThat(lease.released()).isDone();
 			next.releaseIfAcquired();

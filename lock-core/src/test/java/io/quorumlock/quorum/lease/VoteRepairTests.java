@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.node.BatchResult;
@@ -15,12 +17,12 @@ import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testkit.Cases;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
@@ -40,8 +42,9 @@ class VoteRepairTests {
 
 	private final List<CountingNode> nodes = this.client.connections().stream().map(CountingNode::new).toList();
 
-	private final LockEngine engine = new LockEngine(this.nodes, this.client.manager().engine().settings(),
-			this.client.process().clock(), this.client.process(), this.client.process(), this.client.process());
+	private final LockEngine engine = new EngineAssembly(this.nodes, this.client.manager().engine().settings(),
+			this.client.process().clock(), this.client.process(), this.client.process(), this.client.process())
+		.engine();
 
 	private final List<Lease> leases = new ArrayList<>();
 

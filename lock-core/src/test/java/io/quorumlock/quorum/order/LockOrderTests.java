@@ -7,6 +7,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -16,15 +22,11 @@ import io.quorumlock.LockPolicyException;
 import io.quorumlock.LockScope;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.testing.InlineEngine;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -181,7 +183,7 @@ class LockOrderTests {
 	@Test
 	void leasesThatAreLostOrBelongElsewhereAreNotHeld() throws Exception {
 		run("a lost; a detached; a released; a foreign");
-		this.engine.engine().revoke(this.locks.acquire(request("lost")));
+		EngineAccess.revoke(this.locks.acquire(request("lost")));
 		QuorumLockManager.internalsOf(this.locks).detach(this.locks.acquire(request("detached")));
 		CompletableFuture.runAsync(this.locks.acquire(request("released"))::close).join();
 		this.locks.acquireAsync(request("foreign")).toCompletableFuture().join();

@@ -6,13 +6,15 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.testing.Race;
 import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +43,7 @@ class LockQueueInterleavingTests {
 		race.thread(() -> next.set(engine.ask()));
 		race.afterwards(() -> {
 			engine.settle();
-			assertThat(engine.engine().queued()).isOne();
+			assertThat(EngineAccess.queued(engine.engine())).isOne();
 			assertThat(next.get().lease().isHeld()).isTrue();
 			assertThat(next.get().lease().token()).isGreaterThan(lease.token());
 			next.get().releaseIfAcquired();
@@ -60,7 +62,7 @@ class LockQueueInterleavingTests {
 		race.thread(() -> next.set(engine.ask()));
 		race.afterwards(() -> {
 			engine.settle();
-			assertThat(engine.engine().queued()).isOne();
+			assertThat(EngineAccess.queued(engine.engine())).isOne();
 			assertThat(next.get().lease().isHeld()).isTrue();
 			assertThat(next.get().lease().token()).isGreaterThan(lease.token());
 			next.get().releaseIfAcquired();

@@ -4,6 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.Call;
@@ -12,9 +16,6 @@ import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
 import io.quorumlock.status.HolderOrWaiter;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +48,7 @@ class LockQueueTests {
 	void nothingIsLeft() {
 		EngineAccess.end(this.client.manager().engine());
 		this.cluster.pass(ROUND_TRIP.multipliedBy(3));
-		assertThat(this.client.manager().engine().queued()).isZero();
+		assertThat(EngineAccess.queued(this.client.manager().engine())).isZero();
 		assertThat(this.cluster.hosts()).allSatisfy((host) -> {
 			assertThat(host.node().occupied()).isEmpty();
 			assertThat(host.node().assigned()).isEmpty();
@@ -133,7 +134,7 @@ class LockQueueTests {
 		Call next = new Call(this.client, ORDER, LONG);
 		boolean[] told = { false };
 		this.holder.lease().onLost(() -> told[0] = true);
-		this.client.manager().engine().revoke(this.holder.lease());
+		EngineAccess.revoke(this.holder.lease());
 		assertThat(this.holder.lease().isHeld()).isFalse();
 		assertThat(next.result()).isNull();
 		this.cluster.pass(ROUND_TRIP.multipliedBy(2));
@@ -151,7 +152,7 @@ class LockQueueTests {
 		this.holder.lease().onLost(() -> told[0]++);
 		this.holder.lease().release();
 		next.lease().onLost(() -> told[1]++);
-		this.client.manager().engine().revoke(next.lease());
+		EngineAccess.revoke(next.lease());
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(told).containsExactly(0, 1);
 	}

@@ -5,15 +5,17 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-import io.quorumlock.Lease;
-import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockNotAcquiredException;
-import io.quorumlock.simulation.Cluster;
-import io.quorumlock.simulation.World;
-import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.simulation.Cluster;
+import io.quorumlock.simulation.World;
+import io.quorumlock.testing.RecordedLog;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -45,7 +47,7 @@ class PermitQueueTests {
 			assertThat(waiting.get(i)).isCompleted();
 		}
 		assertThat(waiting.get(3)).isNotDone();
-		assertThat(this.ann.manager().engine().queued()).isZero();
+		assertThat(EngineAccess.queued(this.ann.manager().engine())).isZero();
 	}
 
 	@ParameterizedTest

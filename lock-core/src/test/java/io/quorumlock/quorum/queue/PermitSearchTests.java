@@ -5,19 +5,21 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.Call;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -78,7 +80,7 @@ class PermitSearchTests {
 		assertThat(call(Duration.ZERO).after(this.cluster, ROUND_TRIP.multipliedBy(2)))
 			.isInstanceOf(AcquireResult.Contended.class);
 		assertThat(this.bob.count(Operation.Acquire.class)).isOne();
-		assertThat(this.bob.client().manager().engine().queued()).isZero();
+		assertThat(EngineAccess.queued(this.bob.client().manager().engine())).isZero();
 	}
 
 	@Test
@@ -226,7 +228,7 @@ class PermitSearchTests {
 		assertThat(call.result()).isNull();
 		assertThat(call.after(this.cluster, Duration.ofMillis(1))).isInstanceOf(AcquireResult.Unavailable.class);
 		this.cluster.pass(Duration.ofSeconds(5));
-		assertThat(this.bob.client().manager().engine().queued()).isZero();
+		assertThat(EngineAccess.queued(this.bob.client().manager().engine())).isZero();
 		assertThat(new Call(this.cluster.client(), HUNDRED).after(this.cluster, SEARCH))
 			.isInstanceOf(AcquireResult.Acquired.class);
 	}

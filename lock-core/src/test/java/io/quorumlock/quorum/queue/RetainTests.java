@@ -3,6 +3,10 @@ package io.quorumlock.quorum.queue;
 import java.time.Duration;
 import java.util.List;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.FencingToken;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -12,9 +16,6 @@ import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -56,7 +57,7 @@ class RetainTests {
 		EngineAccess.end(this.client.manager().engine());
 		EngineAccess.end(this.other.manager().engine());
 		this.cluster.pass(ROUND_TRIP.multipliedBy(3));
-		assertThat(this.client.manager().engine().queued()).isZero();
+		assertThat(EngineAccess.queued(this.client.manager().engine())).isZero();
 		assertNothingIsKept();
 	}
 
@@ -90,7 +91,7 @@ class RetainTests {
 		assertThat(this.cluster.host(0).node().assigned()).isNotEmpty();
 		this.cluster.pass(ROUND_TRIP.multipliedBy(2));
 		assertNothingIsKept();
-		assertThat(this.client.manager().engine().queued()).isZero();
+		assertThat(EngineAccess.queued(this.client.manager().engine())).isZero();
 	}
 
 	@Test

@@ -6,6 +6,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LossCause;
@@ -14,6 +18,7 @@ import io.quorumlock.quorum.command.Delivery;
 import io.quorumlock.quorum.engine.Call;
 import io.quorumlock.quorum.engine.ForcedReleaseReport;
 import io.quorumlock.quorum.engine.LockMonitor;
+import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedClock;
@@ -22,9 +27,6 @@ import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
 import io.quorumlock.status.NodeOwnerReport;
 import io.quorumlock.status.NodeOwnerReport.State;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
 
 import static io.quorumlock.quorum.readwrite.Tenants.MOMENT;
 import static io.quorumlock.quorum.readwrite.Tenants.READ;
@@ -116,12 +118,12 @@ class ReadWriteLockViewTests {
 		Call writer = this.tenants.ask(this.bob, WRITE);
 		assertThat(after(monitor(this.operator).requestForcedRelease(READ.lock(), readers.get(0).fencingToken())))
 			.contains(new ForcedReleaseReport("client-1", Delivery.SENT));
-		assertThat(readers).extracting(monitor(this.ann)::lossCause).containsOnly(LossCause.FORCED);
+		assertThat(readers).extracting((reader) -> ((CallerLease) reader).lossCause()).containsOnly(LossCause.FORCED);
 		assertThat(other.isHeld()).isTrue();
 		assertThat(after(monitor(this.operator).forceRelease(READ.lock(), other.fencingToken()))).isTrue();
 		assertThat(after(monitor(this.operator).requestForcedRelease(READ.lock(), writer.lease().fencingToken())))
 			.contains(new ForcedReleaseReport("client-2", Delivery.SENT));
-		assertThat(monitor(this.bob).lossCause(writer.lease())).isEqualTo(LossCause.FORCED);
+		assertThat(writer.lease().lossCause()).isEqualTo(LossCause.FORCED);
 		this.tenants.assertNothingIsLeft(this.ann, this.bob, this.operator);
 	}
 

@@ -7,6 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
@@ -22,9 +26,6 @@ import io.quorumlock.quorum.queue.CountingClient;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.quorumlock.quorum.readwrite.Tenants.LONG;
 import static io.quorumlock.quorum.readwrite.Tenants.MOMENT;
@@ -119,7 +120,7 @@ class ReadWriteLocksTests {
 		long token = 0;
 		for (Call writer : writers) {
 			assertThat(writer.lease().fencingToken().value()).isGreaterThan(token);
-			assertThat(((CallerLease) writer.lease()).readerSlots()).hasSize(ReadWriteLockNames.READER_SLOTS);
+			assertThat(writer.lease().readerSlots()).hasSize(ReadWriteLockNames.READER_SLOTS);
 			token = writer.lease().fencingToken().value();
 			writer.lease().release();
 		}
@@ -285,7 +286,7 @@ class ReadWriteLocksTests {
 	void thirtyThirdInstanceIsToldTheLimitAndGetsTheNextFreeReaderSlot() {
 		List<Lease> readers = Stream.generate(this.cluster::client)
 			.limit(ReadWriteLockNames.READER_SLOTS)
-			.map((client) -> this.tenants.ask(client, READ, Duration.ZERO).lease())
+			.<Lease>map((client) -> this.tenants.ask(client, READ, Duration.ZERO).lease())
 			.toList();
 		CompletableFuture<Lease> refused = this.ann.manager()
 			.acquireAsync(READ.withWaitTime(Duration.ofSeconds(1)))

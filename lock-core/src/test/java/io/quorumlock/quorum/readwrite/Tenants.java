@@ -9,6 +9,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.engine.Call;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
@@ -60,7 +61,7 @@ final class Tenants {
 	void assertNothingIsLeft(Client... clients) {
 		this.cluster.pass(Duration.ofSeconds(1));
 		assertThat(this.cluster.hosts()).allSatisfy((host) -> assertThat(host.node().owned()).isEmpty());
-		assertThat(clients).allSatisfy((client) -> assertThat(client.manager().engine().queued()).isZero());
+		assertThat(clients).allSatisfy((client) -> assertThat(EngineAccess.queued(client.manager().engine())).isZero());
 	}
 
 	static AcquireResult.Contended refusal(Call call) {

@@ -6,6 +6,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
@@ -18,11 +24,6 @@ import io.quorumlock.simulation.Participation;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.RecordedLog;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -430,14 +431,17 @@ class RollCallTests {
 
 	private String detail(Client client) {
 		CompletableFuture<QuorumHealth> health = new CompletableFuture<>();
-		client.manager().engine().probe(health::complete);
+		client.manager().engine().monitor().probe(health::complete);
 		passUntil(health);
 		return health.join().nodes().get(0).detail();
 	}
 
 	private AcquireResult role(Client client) {
 		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
-		client.manager().engine().acquireRole(LeaseRequest.of("role"), Duration.ZERO, 0, result::complete);
+		client.manager()
+			.engine()
+			.coordination()
+			.acquireRole(LeaseRequest.of("role"), Duration.ZERO, 0, result::complete);
 		passUntil(result);
 		return result.join();
 	}

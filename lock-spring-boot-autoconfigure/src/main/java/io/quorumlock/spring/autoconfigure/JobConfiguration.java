@@ -134,7 +134,7 @@ class JobConfiguration {
 
 	private static JobStore storeOf(@Nullable QuorumLockManager manager, BeanFactory beans) {
 		return (manager == null || beans.containsBean(ReplacedLockManager.WITHOUT_STORE)) ? JobStore.none()
-				: JobStore.of(manager.engine());
+				: JobStore.of(manager.engine().coordination());
 	}
 
 	private static Function<LockName, LeaseRequest> itemRequests(Supplier<LockSettings> settings) {

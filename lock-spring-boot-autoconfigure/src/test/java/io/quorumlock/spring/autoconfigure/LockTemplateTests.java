@@ -9,18 +9,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import io.micrometer.observation.ObservationRegistry;
-import io.quorumlock.Lease;
-import io.quorumlock.LeaseLostException;
-import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockName;
-import io.quorumlock.LockNotAcquiredException;
-import io.quorumlock.LockPolicyException;
-import io.quorumlock.annotation.DistributedLock;
-import io.quorumlock.annotation.LockInterruptedException;
-import io.quorumlock.spring.fake.Warnings;
-import io.quorumlock.spring.observation.LockObservationContext;
-import io.quorumlock.template.LockTemplate;
-import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -29,13 +17,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseLostException;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockName;
+import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.LockPolicyException;
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.LockInterruptedException;
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.spring.fake.Warnings;
+import io.quorumlock.spring.observation.LockObservationContext;
+import io.quorumlock.template.LockTemplate;
+import io.quorumlock.testkit.Await;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -213,7 +214,7 @@ class LockTemplateTests {
 	void lossAfterACommitIsNoRollback(String way) {
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> locked(way, () -> {
 			this.application.add();
-			this.application.inTransaction(() -> this.application.manager().engine().revoke(Lease.current()));
+			this.application.inTransaction(() -> EngineAccess.revoke(Lease.current()));
 		})).matches((lost) -> !lost.isRolledBack() && !lost.isTransactionRolledBack());
 		assertThat(added()).isOne();
 	}
@@ -225,7 +226,7 @@ class LockTemplateTests {
 		reading.setReadOnly(true);
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> locked(way, () -> {
 			this.application.jdbc().update("update counter set n = n + 1");
-			reading.executeWithoutResult((status) -> this.application.manager().engine().revoke(Lease.current()));
+			reading.executeWithoutResult((status) -> EngineAccess.revoke(Lease.current()));
 		})).matches((lost) -> !lost.isRolledBack() && !lost.isTransactionRolledBack());
 		assertThat(added()).isOne();
 	}
@@ -236,7 +237,7 @@ class LockTemplateTests {
 		LeaseLostException lost = assertThatExceptionOfType(LeaseLostException.class)
 			.isThrownBy(() -> locked(way, () -> {
 				this.application.jdbc().update("update counter set n = n + 1");
-				this.application.inTransaction(() -> this.application.manager().engine().revoke(Lease.current()));
+				this.application.inTransaction(() -> EngineAccess.revoke(Lease.current()));
 			}))
 			.actual();
 		ResponseEntity<ProblemDetail> response = new LockExceptionHandler().handle(lost);

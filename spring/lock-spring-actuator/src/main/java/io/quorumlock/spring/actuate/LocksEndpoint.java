@@ -88,7 +88,7 @@ public class LocksEndpoint {
 
 	private CompletableFuture<QuorumHealth> probe() {
 		CompletableFuture<QuorumHealth> health = new CompletableFuture<>();
-		this.engine.probe(health::complete);
+		this.engine.monitor().probe(health::complete);
 		return health;
 	}
 

@@ -11,6 +11,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.jdbc.JdbcLocks;
@@ -23,11 +29,6 @@ import io.quorumlock.testkit.InstalledServer;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.testkit.SharedDatabases;
 import io.quorumlock.testkit.junit.Installed;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -195,7 +196,7 @@ class MailboxTests {
 	}
 
 	private static <T> T ask(QuorumLockManager manager, Function<Mailbox, CompletionStage<T>> question) {
-		Mailbox mailbox = manager.engine().monitor().commands().mailbox();
+		Mailbox mailbox = manager.engine().coordination().commands().mailbox();
 		return CompletableFuture.supplyAsync(() -> question.apply(mailbox), manager.engine().timers()::execute)
 			.thenCompose(Function.identity())
 			.join();

@@ -4,6 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeVote;
@@ -18,8 +21,6 @@ import io.quorumlock.records.testing.MemoryRecords;
 import io.quorumlock.store.StoreLocks;
 import io.quorumlock.testing.MarkerContract;
 import io.quorumlock.testkit.Await;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -61,7 +62,7 @@ class StoreWithoutMessagesTests extends MarkerContract {
 			assertThat(force(operator, held)).isEqualTo(Delivery.NOT_ACCEPTED);
 			holder.engine().monitor().acceptForcedReleases();
 			Await.sparinglyUntil("the command is saved", () -> force(operator, held) == Delivery.SAVED);
-			holder.engine().timers().execute(() -> holder.engine().monitor().commands().poller().refresh());
+			holder.engine().timers().execute(() -> holder.engine().coordination().commands().poller().refresh());
 			Await.until("the lock is taken away", () -> !held.isHeld());
 		}
 	}

@@ -6,9 +6,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.lettuce.core.RedisURI;
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
+import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.script.BatchCodec;
@@ -17,7 +20,6 @@ import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testkit.RedisServer;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,8 +49,9 @@ class IdleCostTests {
 
 	private LockEngine start(String instance, ScriptNode script) {
 		SimulatedProcess process = new SimulatedProcess(instance, this.world, new SimulatedClock(this.world, 1, 0));
-		return new LockEngine(List.of(new CountingNode(script, process)), QuorumSettings.defaults("shop", instance, 1),
-				process.clock(), process, process, process);
+		return new EngineAssembly(List.of(new CountingNode(script, process)),
+				QuorumSettings.defaults("shop", instance, 1), process.clock(), process, process, process)
+			.engine();
 	}
 
 	private final class CountingNode implements LeaseNode {

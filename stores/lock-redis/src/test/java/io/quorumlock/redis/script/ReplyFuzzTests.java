@@ -10,6 +10,9 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.QuarantineCause;
@@ -25,6 +28,8 @@ import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -36,8 +41,6 @@ import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testkit.Cases;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -202,15 +205,16 @@ class ReplyFuzzTests {
 					Weather.FAIR);
 			connections.add((i == 0) ? connection : new GarblingNode(connection, garbler, this.random));
 		}
-		LockEngine engine = new LockEngine(connections, QuorumSettings.defaults("test", "client", 2), process.clock(),
-				process, process, process);
+		LockEngine engine = new EngineAssembly(connections, QuorumSettings.defaults("test", "client", 2),
+				process.clock(), process, process, process)
+			.engine();
 		List<AcquireResult> results = new ArrayList<>();
 		List<QuorumHealth> health = new ArrayList<>();
 		List<OwnerReport> sightings = new ArrayList<>();
 		Duration wait = Duration.ofMillis(this.random.nextInt(100));
 		engine.acquire(LeaseRequest.of("orders"), wait, results::add);
-		engine.probe(health::add);
-		engine.queryOwner(LockName.of("orders"), sightings::add);
+		engine.monitor().probe(health::add);
+		engine.monitor().findHolder(LockName.of("orders"), sightings::add);
 		world.runFor(Duration.ofSeconds(2).toNanos());
 		assertThat(health).hasSize(1);
 		assertThat(sightings).hasSize(1);
@@ -220,7 +224,7 @@ class ReplyFuzzTests {
 		}
 		assertThat(results).hasSize(1).doesNotHaveAnyElementsOfTypes(AcquireResult.Acquired.class);
 		world.runFor(Duration.ofMinutes(3).toNanos());
-		assertThat(engine.watched()).isZero();
+		assertThat(EngineAccess.watched(engine)).isZero();
 		assertThat(nodes).allSatisfy((node) -> assertThat(node.occupied()).isEmpty());
 	}
 

@@ -114,7 +114,7 @@ public class LockConsoleEndpoint {
 		this.history.ask();
 		CompletableFuture<List<JobStatus>> jobs = this.coordinator.readStatus();
 		CompletableFuture<QuorumHealth> probe = new CompletableFuture<>();
-		this.engine.probe(probe::complete);
+		this.engine.monitor().probe(probe::complete);
 		HeldLocks held = await(this.engine.monitor().heldLocks(), new HeldLocks(List.of(), false));
 		QuorumHealth health = await(probe, new QuorumHealth(this.engine.settings().quorum(), List.of()));
 		if (held.complete()) {
@@ -177,7 +177,7 @@ public class LockConsoleEndpoint {
 						NodeSyncDescriptor.of(health, this.engine.monitor().syncStatus())),
 				new HeldLocks(locks, held.complete()), roles(held), this.history.latest(HistoryEvent.Kind.WAITED),
 				this.history.latest(HistoryEvent.Kind.HELD), this.history.latest(HistoryEvent.Kind.LOST),
-				this.history.latest(HistoryEvent.Kind.LED), this.engine.monitor().commands().polls());
+				this.history.latest(HistoryEvent.Kind.LED), this.engine.coordination().commands().polls());
 	}
 
 	private List<ConsoleOverview.Role> roles(HeldLocks held) {

@@ -60,7 +60,7 @@ public final class LockHistory {
 		this.engine = engine;
 		this.channel = "history:" + engine.settings().namespace();
 		engine.monitor().listen(this::onEvent);
-		engine.listen(this.channel, this::heard);
+		engine.coordination().channels().listen(this.channel, this::heard);
 	}
 
 	private void onEvent(LockEvent event) {
@@ -145,7 +145,7 @@ public final class LockHistory {
 	void ask() {
 		if (this.askedAt.isBefore(now().minus(PAUSE))) {
 			this.askedAt = now();
-			this.engine.announce(this.channel, QUESTION);
+			this.engine.coordination().channels().announce(this.channel, QUESTION);
 		}
 	}
 
@@ -161,7 +161,7 @@ public final class LockHistory {
 			String answer = answer(this.toldAt);
 			this.toldAt = now();
 			if (!answer.isEmpty()) {
-				this.engine.announce(this.channel, answer);
+				this.engine.coordination().channels().announce(this.channel, answer);
 			}
 		}
 	}

@@ -13,10 +13,10 @@ import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.quorum.engine.Coordination;
 
 /** The store as the engine of the starter's lock manager reaches it. */
-record EngineJobStore(LockEngine engine) implements JobStore {
+record EngineJobStore(Coordination engine) implements JobStore {
 
 	private static final Duration SHORTEST_WAIT = Duration.ofSeconds(3);
 
@@ -30,7 +30,7 @@ record EngineJobStore(LockEngine engine) implements JobStore {
 
 	@Override
 	public boolean grantsShortLeases() {
-		return !this.engine.rollCall().isKnown();
+		return !this.engine.isKnownInRollCall();
 	}
 
 	@Override
@@ -55,7 +55,8 @@ record EngineJobStore(LockEngine engine) implements JobStore {
 
 	@Override
 	public void inOneBatch(Runnable requests) {
-		this.engine.inOneBatch(requests);
+		// If the engine has ended, the requests fail on the calling thread
+		this.engine.thread().run(requests, requests);
 	}
 
 	@Override
@@ -80,7 +81,7 @@ record EngineJobStore(LockEngine engine) implements JobStore {
 
 	@Override
 	public CompletableFuture<Optional<Checkpoint.Saved>> query(LockName lock, String key) {
-		return this.engine.monitor().queryValue(lock, key);
+		return this.engine.queryValue(lock, key);
 	}
 
 	@Override
@@ -89,13 +90,13 @@ record EngineJobStore(LockEngine engine) implements JobStore {
 			return CompletableFuture.completedFuture(Optional.empty());
 		}
 		CompletableFuture<OwnerReport> owner = new CompletableFuture<>();
-		this.engine.queryOwner(lock, owner::complete);
+		this.engine.findHolder(lock, owner::complete);
 		return owner.thenApply((report) -> Optional.of(report).filter(OwnerReport::quorum));
 	}
 
 	private CompletableFuture<AcquireResult> acquire(LockName lock, Duration wait) {
 		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
-		this.engine.acquire(LeaseRequest.of(lock), wait, 0, result::complete);
+		this.engine.acquire(LeaseRequest.of(lock), wait, result::complete);
 		return result;
 	}
 

@@ -16,7 +16,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockException;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.quorum.engine.Coordination;
 import io.quorumlock.spring.time.Futures;
 
 /**
@@ -30,7 +30,7 @@ import io.quorumlock.spring.time.Futures;
 public sealed interface JobStore permits EngineJobStore, NoJobStore {
 
 	/** Returns the store behind the starter's own lock manager. */
-	static JobStore of(LockEngine engine) {
+	static JobStore of(Coordination engine) {
 		return new EngineJobStore(engine);
 	}
 

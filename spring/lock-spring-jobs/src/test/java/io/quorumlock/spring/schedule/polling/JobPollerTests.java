@@ -12,13 +12,19 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.util.ReflectionUtils;
+
 import io.quorumlock.Checkpoint;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.quorum.acquire.OwnerReport;
-import io.quorumlock.quorum.engine.LockEngine;
-import io.quorumlock.quorum.engine.LockMonitor;
+import io.quorumlock.quorum.engine.Coordination;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.job.JobLock;
@@ -31,14 +37,8 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.status.HolderOrWaiter;
+import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Timers;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.answerVoid;
@@ -66,7 +66,7 @@ class JobPollerTests {
 
 	private final TaskSchedulerDecorator decorator = new TaskSchedulerDecorator(this.beans, null);
 
-	private LockEngine engine;
+	private Coordination engine;
 
 	private JobRegistry registry = registry(JobStore.none());
 
@@ -146,18 +146,18 @@ class JobPollerTests {
 			Consumer<OwnerReport> answer = call.getArgument(1);
 			answer.accept(new OwnerReport(new HolderOrWaiter(holder, 1), Duration.ofSeconds(1), 1, true));
 			return null;
-		}).given(this.engine).queryOwner(any(), any());
+		}).given(this.engine).findHolder(any(), any());
 		return this.registry.addFromCode(JOB, LOCK).readStatus().join().state() == JobStatus.State.RUNNING;
 	}
 
 	private void useStore(Function<String, CompletableFuture<Optional<Checkpoint.Saved>>> savedValues) {
-		this.engine = mock(LockEngine.class, RETURNS_DEEP_STUBS);
+		this.engine = mock(Coordination.class, RETURNS_DEEP_STUBS);
 		this.registry = registry(JobStore.of(this.engine));
-		willAnswer(answerVoid(Runnable::run)).given(this.engine).inOneBatch(any());
+		EngineThread thread = this.engine.thread();
+		willAnswer(answerVoid((Runnable task, Runnable otherwise) -> task.run())).given(thread).run(any(), any());
 		willAnswer(answerVoid((LockName lock, Consumer<OwnerReport> answer) -> answer
-			.accept(new OwnerReport(null, Duration.ZERO, 0, false)))).given(this.engine).queryOwner(any(), any());
-		LockMonitor monitor = this.engine.monitor();
-		willAnswer((call) -> savedValues.apply(call.getArgument(1))).given(monitor).queryValue(any(), any());
+			.accept(new OwnerReport(null, Duration.ZERO, 0, false)))).given(this.engine).findHolder(any(), any());
+		willAnswer((call) -> savedValues.apply(call.getArgument(1))).given(this.engine).queryValue(any(), any());
 	}
 
 	private JobRegistry registry(JobStore store) {

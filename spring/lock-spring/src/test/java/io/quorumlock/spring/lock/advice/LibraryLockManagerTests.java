@@ -3,6 +3,12 @@ package io.quorumlock.spring.lock.advice;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.springframework.aop.framework.ProxyFactory;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
@@ -11,12 +17,6 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.testing.InlineEngine;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
-import org.springframework.aop.framework.ProxyFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -62,10 +62,10 @@ class LibraryLockManagerTests {
 			assertThat(((CallerLease) Lease.current()).expectedFrom()).isNull();
 			return work;
 		});
-		assertThat(this.locks.engine().leases()).hasSize(1);
+		assertThat(this.locks.engine().monitor().leases()).hasSize(1);
 		work.complete("done");
 		assertThat(result).isCompletedWithValue("done");
-		assertThat(this.locks.engine().leases()).isEmpty();
+		assertThat(this.locks.engine().monitor().leases()).isEmpty();
 	}
 
 	@ParameterizedTest

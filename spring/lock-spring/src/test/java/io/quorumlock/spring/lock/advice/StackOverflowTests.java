@@ -1,8 +1,12 @@
 package io.quorumlock.spring.lock.advice;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -11,8 +15,6 @@ import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,7 +60,7 @@ class StackOverflowTests {
 					}
 				}
 				locks.acquire(LeaseRequest.of("level", "0")).close();
-				Await.until("all are released", () -> locks.engine().queued(), (seen) -> seen == 0);
+				Await.until("all are released", () -> EngineAccess.queued(locks.engine()), (seen) -> seen == 0);
 				System.out
 					.println(overflows + " overflows, " + locks.engine().monitor().locks().size() + " locks left");
 			}
