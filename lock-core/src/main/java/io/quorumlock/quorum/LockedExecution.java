@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockedAction;
@@ -11,9 +13,9 @@ import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.internal.StackSpaceCheck;
+import io.quorumlock.quorum.acquire.AcquisitionStrategy;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.time.Waits;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One call of {@link QuorumLockManager#execute}. It joins the leases that the caller
@@ -92,7 +94,7 @@ final class LockedExecution {
 
 	private SharedLease acquire(LeaseRequest request) throws InterruptedException {
 		this.acquired = true;
-		return this.locks.share(this.locks.acquireWithOneOf(request, List.of()));
+		return this.locks.share(this.locks.acquireUnwatched(request, AcquisitionStrategy.EXACT));
 	}
 
 	private <T extends @Nullable Object, E extends Exception> T runInContext(LockedAction<T, E> action, Lease lease)

@@ -7,14 +7,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.quorum.engine.LockManagerInternals;
+import io.quorumlock.quorum.legacy.LegacyKeyStrategy;
 import io.quorumlock.status.NodeSyncStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The internals of the library's lock manager. The manager does not implement the
@@ -26,13 +28,13 @@ record QuorumManagerInternals(QuorumLockManager locks) implements LockManagerInt
 	@Override
 	public Lease acquire(LeaseRequest request, List<String> legacyKeys) throws InterruptedException {
 		return legacyKeys.isEmpty() ? LibraryRequest.run(() -> this.locks.acquire(request))
-				: this.locks.acquireWithOneOf(request, legacyKeys);
+				: this.locks.acquireUnwatched(request, LegacyKeyStrategy.of(request, legacyKeys));
 	}
 
 	@Override
 	public CompletionStage<Lease> acquireAsync(LeaseRequest request, List<String> legacyKeys) {
 		return legacyKeys.isEmpty() ? this.locks.acquireAsync(request)
-				: this.locks.acquireWithOneOfAsync(request, legacyKeys);
+				: this.locks.acquireAsync(request, LegacyKeyStrategy.of(request, legacyKeys));
 	}
 
 	@Override

@@ -25,8 +25,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ArchitectureTests {
 
 	/** The packages of the engine, from the top down. */
-	private static final List<String> ENGINE = List.of("engine", "command", "order", "readwrite", "queue", "acquire",
-			"lease", "session", "rollcall", "sync", "link", "legacy", "settings");
+	private static final List<String> ENGINE = List.of("legacy", "engine", "command", "order", "readwrite", "queue",
+			"acquire", "lease", "session", "rollcall", "rollcall.legacy", "sync", "link", "settings");
 
 	/** Made in one place each, and read by people field by field. */
 	private static final Set<String> REPORTS = Set.of("NodeStatistics", "RoleStatus");

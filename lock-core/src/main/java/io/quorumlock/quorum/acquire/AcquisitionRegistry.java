@@ -10,7 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-import io.quorumlock.LockName;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.lease.LeaseGroups;
@@ -19,8 +21,6 @@ import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Entropy;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts acquisitions, gives them the parts that they share, and ends them when the
@@ -101,7 +101,7 @@ public final class AcquisitionRegistry implements Acquirer {
 
 	private Acquisition create(QuorumRequest request, Duration storeTimeout, Consumer<QuorumLease> granted,
 			Consumer<AcquireResult> failed) {
-		return new Acquisition(request, this, this.thread, this.settings.nodeTimeout(), storeTimeout, granted, failed);
+		return request.strategy().create(request, this, storeTimeout, granted, failed);
 	}
 
 	private void start(Acquisition acquisition, VotingRoundListener votingRounds) {
@@ -124,20 +124,24 @@ public final class AcquisitionRegistry implements Acquirer {
 		return this.finder;
 	}
 
-	/** Explains, once for each lock name, why a call does not get a lock that is free. */
-	void warnOfTakenKeys(LockName lock) {
-		this.warnOnce.about(lock.name())
-			.addKeyValue("lock", lock.name())
-			.log("A call cannot get lock '{}' for an array, because the additional keys that it locks for the "
-					+ "elements of the array are all taken, either by another instance or by calls for other "
-					+ "arrays. Set lock.former-array-keys to false, unless the description of that property says "
-					+ "that you still need it", lock.name());
+	/** Returns the warnings that this engine has given about acquisitions. */
+	public WarnOnce warnOnce() {
+		return this.warnOnce;
+	}
+
+	public Duration nodeTimeout() {
+		return this.settings.nodeTimeout();
+	}
+
+	EngineThread thread() {
+		return this.thread;
 	}
 
 	Attempt attempt(QuorumRequest request, Acquisition acquisition) {
 		// Look the group up each time, as an idle group may be removed during a pause
 		LeaseGroup group = this.groups.get(request.leaseTime());
 		QuorumLease lease = group.begin(request.lock(), this.leaseNumbers.getAsLong());
+		acquisition.assignNextToken(lease);
 		return request.queued() ? new QueuedAttempt(acquisition, lease, group, this.messages)
 				: new Attempt(acquisition, lease, group);
 	}

@@ -1,7 +1,6 @@
 package io.quorumlock.quorum.acquire;
 
 import java.time.Duration;
-import java.util.List;
 
 import io.quorumlock.LockName;
 
@@ -14,10 +13,10 @@ import io.quorumlock.LockName;
  * @param above the highest token that was seen for the lock, or 0 if none was seen
  * @param tokens how many tokens to reserve for callers that hold the lease in turn
  * @param waiting how to wait if the lock is taken
- * @param oneOf additional keys, of which the lease must include any one; usually empty
+ * @param strategy creates the acquisition that serves the request
  */
 public record QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime, long above, int tokens,
-		Waiting waiting, List<String> oneOf) {
+		Waiting waiting, AcquisitionStrategy strategy) {
 
 	/** How many short pauses a polling request makes, which take about two seconds. */
 	private static final int SHORT_PAUSES = 32;
@@ -27,9 +26,10 @@ public record QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime
 		waiting = waitTime.isZero() ? Waiting.UNQUEUED : waiting;
 	}
 
-	/** Creates a request that does not poll and has no additional keys. */
+	/** Creates a request for exactly its lock, which does not poll. */
 	public QuorumRequest(LockName lock, Duration leaseTime, Duration waitTime, long above, int tokens, boolean queued) {
-		this(lock, leaseTime, waitTime, above, tokens, queued ? Waiting.QUEUED : Waiting.UNQUEUED, List.of());
+		this(lock, leaseTime, waitTime, above, tokens, queued ? Waiting.QUEUED : Waiting.UNQUEUED,
+				AcquisitionStrategy.EXACT);
 	}
 
 	/** Returns whether the request waits in the queues of the nodes. */

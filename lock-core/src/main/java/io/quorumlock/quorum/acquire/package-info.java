@@ -41,7 +41,6 @@
  * slow store   awaitSlowNodes     overdue answers, or the answer timeout
  * backing off  retryOrRefuse      the time for the next attempt
  * reserving    reserve            each key of the lock, one after another
- * surveying    survey             the answer to which keys are free
  * over         finish             nothing
  * </pre>
  * <p>

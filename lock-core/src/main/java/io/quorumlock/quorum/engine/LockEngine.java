@@ -1,7 +1,6 @@
 package io.quorumlock.quorum.engine;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
@@ -9,6 +8,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.AcquisitionStrategy;
 import io.quorumlock.quorum.queue.QueuedCaller;
 import io.quorumlock.quorum.readwrite.ReadWriteLocks;
 import io.quorumlock.quorum.rollcall.RollCall;
@@ -48,23 +48,20 @@ public final class LockEngine {
 	 * release a lease that has already been handed out
 	 */
 	public Runnable acquire(LeaseRequest request, Duration wait, Consumer<AcquireResult> result) {
-		return acquire(request, List.of(), wait, result);
+		return acquire(request, AcquisitionStrategy.EXACT, wait, result);
 	}
 
 	/**
-	 * Acquires a lock together with any one of several additional keys, as one lease.
-	 * @param oneOf the additional keys, of which the first is tried first; may be empty
+	 * Acquires a lock with a strategy of the caller.
 	 * @see #acquire(LeaseRequest, Duration, Consumer)
 	 */
-	public Runnable acquire(LeaseRequest request, List<String> oneOf, Duration wait, Consumer<AcquireResult> result) {
+	public Runnable acquire(LeaseRequest request, AcquisitionStrategy strategy, Duration wait,
+			Consumer<AcquireResult> result) {
 		this.store.require();
-		if (!oneOf.isEmpty()) {
-			RequestValidator.requireChoice(request, oneOf);
-		}
 		Duration leaseTime = settings().leaseTime(request);
 		this.parts.readWrite.kinds().require(request);
-		QueuedCaller caller = new QueuedCaller(request, List.copyOf(oneOf), leaseTime,
-				RequestValidator.requireWait(wait), result, ticker(), this.parts.events);
+		QueuedCaller caller = new QueuedCaller(request, strategy, leaseTime, RequestValidator.requireWait(wait), result,
+				ticker(), this.parts.events);
 		return (request.access() == LockAccess.PLAIN) ? this.parts.queues.enter(caller)
 				: this.parts.readWrite.enter(caller);
 	}

@@ -6,16 +6,10 @@ import java.util.List;
 import io.quorumlock.LockName;
 
 /**
- * Chooses the legacy key, which is the additional key for a request that needs its lock
- * and any one of several additional keys. The starter makes such requests for array keys,
- * to exclude instances of older versions that lock each element of the array.
- * <p>
- * The lock and the chosen key become one ordinary lease with one token. The lease
- * excludes a caller that needs all the additional keys. It blocks another request of this
- * kind only if that request has no other key left. Only the engine thread uses this
- * class.
+ * Chooses the legacy key that a {@link LegacyKeyAcquisition} asks for, from what a survey
+ * has found free. Only the engine thread uses this class.
  */
-public final class LegacyKeyChoice {
+final class LegacyKeyChoice {
 
 	/**
 	 * Limits how often another caller may snatch a key that was found free. The request
@@ -33,30 +27,30 @@ public final class LegacyKeyChoice {
 	private int misses;
 
 	/** Creates a choice that tries the first key first. */
-	public LegacyKeyChoice(LockName lock, List<String> keys) {
+	LegacyKeyChoice(LockName lock, List<String> keys) {
 		this.lock = lock;
 		this.keys = keys;
 		this.chosen = keys.get(0);
 	}
 
 	/** Returns the lock without an additional key. */
-	public LockName lock() {
+	LockName lock() {
 		return this.lock;
 	}
 
 	/** Returns the lock together with the currently chosen key. */
-	public LockName chosen() {
+	LockName chosen() {
 		List<String> all = new ArrayList<>(this.lock.keys());
 		all.add(this.chosen);
 		return new LockName(this.lock.name(), all, this.lock.scope());
 	}
 
-	public boolean hasTriesLeft() {
+	boolean hasTriesLeft() {
 		return this.misses <= this.keys.size() + SPARE_TRIES;
 	}
 
 	/** Returns the locks to ask the nodes about: each key, and then the lock itself. */
-	public List<LockName> candidates() {
+	List<LockName> candidates() {
 		List<LockName> asked = new ArrayList<>();
 		this.keys.forEach((key) -> asked.add(new LockName(this.lock.name(), List.of(key), this.lock.scope())));
 		asked.add(this.lock);
@@ -67,7 +61,7 @@ public final class LegacyKeyChoice {
 	 * Chooses a free key if there is one.
 	 * @param free the indexes of the {@link #candidates()} that are free
 	 */
-	public Obstacle choose(List<Integer> free) {
+	Obstacle choose(List<Integer> free) {
 		List<Integer> freeKeys = free.stream().filter((i) -> i < this.keys.size()).toList();
 		if (!freeKeys.isEmpty()) {
 			this.chosen = this.keys.get(freeKeys.get(0));
@@ -84,7 +78,7 @@ public final class LegacyKeyChoice {
 	}
 
 	/** What keeps the request from being granted. */
-	public enum Obstacle {
+	enum Obstacle {
 
 		/** There is no obstacle: the lock and the newly chosen key are both free. */
 		NONE,

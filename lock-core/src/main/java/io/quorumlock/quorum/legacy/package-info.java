@@ -1,8 +1,8 @@
 /**
  * This package is internal and may change in any version.
  * <p>
- * The parts of the engine that only let it run beside instances of earlier versions.
- * Begin with {@link LegacyKeyChoice}.
+ * Lets a lock on an array exclude the instances of versions up to 0.3. Begin with
+ * {@link LegacyKeyStrategy}. The package lies above the engine, which does not know it.
  */
 @NullMarked
 package io.quorumlock.quorum.legacy;

@@ -8,9 +8,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.LockName;
 import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.AcquisitionStrategy;
 import io.quorumlock.quorum.acquire.FreeLockFinder.FreeLock;
 import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.acquire.QuorumRequest.Waiting;
@@ -20,7 +23,6 @@ import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
 import io.quorumlock.time.Timers;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds permits for the callers of this instance that ask for a lock with several
@@ -305,7 +307,7 @@ final class PermitQueue {
 	}
 
 	/** Identifies a queue. Callers share a queue only if all these values are equal. */
-	record Key(LockName lock, List<String> oneOf, int permits, Duration leaseTime) {
+	record Key(LockName lock, AcquisitionStrategy strategy, int permits, Duration leaseTime) {
 	}
 
 	private enum State {
@@ -357,7 +359,7 @@ final class PermitQueue {
 			Runnable cancellation = PermitQueue.this.locks.acquisitions()
 				.acquire(
 						new QuorumRequest(lock(), PermitQueue.this.key.leaseTime(), Duration.ofNanos(waitNanos),
-								this.highestToken, tokens, Waiting.QUEUED, PermitQueue.this.key.oneOf()),
+								this.highestToken, tokens, Waiting.QUEUED, PermitQueue.this.key.strategy()),
 						this::granted, this::failed, this);
 			// The request may have failed at once, and a newer request may be running
 			if (request == this.requests) {

@@ -9,13 +9,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the queues of this instance for locks with several permits. Any thread may add a
@@ -46,8 +47,8 @@ final class PermitQueues {
 	 * Adds a caller to the queue of its lock, and returns a task that cancels the wait.
 	 */
 	Runnable enter(QueuedCaller caller) {
-		PermitQueue.Key key = new PermitQueue.Key(caller.request().lock(), caller.oneOf(), caller.request().permits(),
-				caller.leaseTime());
+		PermitQueue.Key key = new PermitQueue.Key(caller.request().lock(), caller.strategy(),
+				caller.request().permits(), caller.leaseTime());
 		this.locks.thread().run(() -> queue(key).enter(caller), () -> caller.refuse(new AcquireResult.Closed()));
 		return () -> {
 			if (caller.giveUp()) {

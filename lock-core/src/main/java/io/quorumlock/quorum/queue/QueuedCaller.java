@@ -1,21 +1,20 @@
 package io.quorumlock.quorum.queue;
 
 import java.time.Duration;
-import java.util.Collections;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.LockName;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LeaseEvent.Reason;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.AcquisitionStrategy;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Ticker;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A caller that waits in the queue of a lock. The wait ends exactly once, with whatever
@@ -26,7 +25,7 @@ public final class QueuedCaller {
 
 	private final LeaseRequest request;
 
-	private final List<String> oneOf;
+	private final AcquisitionStrategy strategy;
 
 	private final Duration leaseTime;
 
@@ -52,10 +51,10 @@ public final class QueuedCaller {
 	 * Creates a caller whose wait begins now. The consumer {@code result} receives the
 	 * outcome, unless the caller gives up.
 	 */
-	public QueuedCaller(LeaseRequest request, List<String> oneOf, Duration leaseTime, Duration wait,
+	public QueuedCaller(LeaseRequest request, AcquisitionStrategy strategy, Duration leaseTime, Duration wait,
 			Consumer<AcquireResult> result, Ticker ticker, LockListener events) {
 		this.request = request;
-		this.oneOf = oneOf;
+		this.strategy = strategy;
 		this.leaseTime = leaseTime;
 		this.waitNanos = wait.toNanos();
 		this.result = result;
@@ -70,20 +69,8 @@ public final class QueuedCaller {
 		return this.request;
 	}
 
-	/**
-	 * Returns the additional keys, of which the lease must include any one. The list is
-	 * usually empty.
-	 */
-	List<String> oneOf() {
-		return this.oneOf;
-	}
-
-	/**
-	 * Returns whether a lease on the given lock includes one of the {@link #oneOf()}
-	 * keys, or the caller needs no such key.
-	 */
-	boolean accepts(LockName granted) {
-		return this.oneOf.isEmpty() || !Collections.disjoint(this.oneOf, granted.keys());
+	AcquisitionStrategy strategy() {
+		return this.strategy;
 	}
 
 	public Duration leaseTime() {

@@ -5,9 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.LockName;
 import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.AcquisitionStrategy;
 import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.ParentLock;
@@ -15,7 +18,6 @@ import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Timers;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Gets and keeps the grants that the writers of this instance need. It takes three steps:
@@ -236,7 +238,7 @@ final class WriteLockAcquirer implements VotingRoundListener {
 	/** Returns a request that waits as this one does, for the time that is left. */
 	private QuorumRequest requestFor(LockName name, long above, int tokens) {
 		return new QuorumRequest(name, this.request.leaseTime(), waitLeft(), above, tokens, this.request.waiting(),
-				List.of());
+				AcquisitionStrategy.EXACT);
 	}
 
 	/** Begins again if there is time left, because the gate or a slot has been lost. */

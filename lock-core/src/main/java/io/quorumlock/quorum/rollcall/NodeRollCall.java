@@ -2,20 +2,21 @@ package io.quorumlock.quorum.rollcall;
 
 import java.util.concurrent.TimeUnit;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.LineCodec;
 import io.quorumlock.node.MembershipRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.Operation.Intent;
 import io.quorumlock.node.Operation.Report;
-import io.quorumlock.quorum.legacy.ProtocolFlagDelay;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.RestartGuard;
 import io.quorumlock.quorum.rollcall.MembershipState.Outlook;
+import io.quorumlock.quorum.rollcall.legacy.ProtocolFlagDelay;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Moment;
 import io.quorumlock.time.Timers;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Sends this instance's heartbeats to one node, and acts on what its

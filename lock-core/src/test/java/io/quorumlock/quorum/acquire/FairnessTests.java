@@ -5,6 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.engine.Call;
@@ -15,10 +20,6 @@ import io.quorumlock.simulation.Participation;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -197,7 +198,7 @@ class FairnessTests {
 	}
 
 	private void takeAgainAndAgain(Client client, Duration waitTime, int[] grants, int index) {
-		client.manager().engine().acquire(BUSY, List.of(), waitTime, (result) -> {
+		client.manager().engine().acquire(BUSY, AcquisitionStrategy.EXACT, waitTime, (result) -> {
 			if (!(result instanceof AcquireResult.Acquired acquired)) {
 				this.failures.add(result);
 				return;

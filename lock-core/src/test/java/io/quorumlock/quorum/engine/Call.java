@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.AcquisitionStrategy;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.legacy.LegacyKeyStrategy;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 
@@ -38,7 +40,14 @@ public final class Call {
 
 	public Call(Client client, LeaseRequest request, List<String> oneOf, Duration wait) {
 		this.client = client;
-		this.cancellation = client.manager().engine().acquire(request, oneOf, wait, (outcome) -> this.result = outcome);
+		this.cancellation = client.manager()
+			.engine()
+			.acquire(request, strategy(request, oneOf), wait, (outcome) -> this.result = outcome);
+	}
+
+	/** Returns the strategy for a call that needs one of some legacy keys, if any. */
+	public static AcquisitionStrategy strategy(LeaseRequest request, List<String> oneOf) {
+		return oneOf.isEmpty() ? AcquisitionStrategy.EXACT : LegacyKeyStrategy.of(request, oneOf);
 	}
 
 	public Client client() {

@@ -1,4 +1,4 @@
-package io.quorumlock.quorum.legacy;
+package io.quorumlock.quorum.rollcall.legacy;
 
 import java.util.concurrent.TimeUnit;
 

@@ -1,4 +1,4 @@
-package io.quorumlock.quorum.acquire;
+package io.quorumlock.quorum.legacy;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -7,18 +7,21 @@ import java.util.Random;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.acquire.AcquisitionRegistry;
 import io.quorumlock.quorum.engine.Call;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.RecordedLog;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -27,7 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
  * Tests for requests that need any one of several further keys, beside callers that need
  * all of those keys.
  */
-class LegacyKeyChoiceTests {
+class LegacyKeyStrategyTests {
 
 	private static final Duration ROUND_TRIP = Duration.ofMillis(1);
 
@@ -191,7 +194,7 @@ class LegacyKeyChoiceTests {
 	}
 
 	private static void useAgainAndAgain(Client client, LeaseRequest request, List<String> oneOf, List<Lease> leases) {
-		client.manager().engine().acquire(request, oneOf, LONG, (result) -> {
+		client.manager().engine().acquire(request, Call.strategy(request, oneOf), LONG, (result) -> {
 			Lease lease = ((AcquireResult.Acquired) result).lease();
 			// An overlap repeats an entry, which the test then finds
 			leases.addAll(leases.stream().filter(Lease::isHeld).limit(1).toList());
