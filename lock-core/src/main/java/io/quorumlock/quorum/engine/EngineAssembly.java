@@ -166,7 +166,7 @@ public class EngineAssembly {
 
 	private LeaseGroup createGroup(Duration leaseTime, String replyChannel) {
 		InstanceIdentity self = new InstanceIdentity(this.settings.instanceId(), replyChannel, this.rollCall);
-		return createGroup(leaseTime, this.nodes, this.thread, this.settings, this.events,
+		return createGroup(leaseTime, this.nodes, this.sync, this.settings, this.events,
 				(listener) -> new Sessions(this.nodes.links(), createTimes(leaseTime), self, listener, this.watchdog,
 						this.thread.ticker(), this.entropy));
 	}
@@ -178,9 +178,9 @@ public class EngineAssembly {
 		return new NodeLink(node, links, ticker, timers);
 	}
 
-	LeaseGroup createGroup(Duration leaseTime, VotingNodes voters, EngineThread owner, QuorumSettings rules,
+	LeaseGroup createGroup(Duration leaseTime, VotingNodes voters, StateSync state, QuorumSettings rules,
 			LockListener listener, Function<SessionListener, Sessions> sessions) {
-		return new LeaseGroup(leaseTime, voters, owner, rules, listener, sessions);
+		return new LeaseGroup(leaseTime, voters, state, rules, listener, sessions);
 	}
 
 	SessionTimes createTimes(Duration leaseTime) {

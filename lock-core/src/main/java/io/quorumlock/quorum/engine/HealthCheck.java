@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.Answer;
@@ -12,7 +14,7 @@ import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.NodeResultCollector;
 import io.quorumlock.quorum.link.QuorumWait;
 import io.quorumlock.quorum.link.VotingNodes;
-import org.jspecify.annotations.Nullable;
+import io.quorumlock.quorum.sync.StateSync;
 
 /** Checks whether each node answers and votes. It bypasses the circuit breakers. */
 final class HealthCheck {
@@ -24,8 +26,11 @@ final class HealthCheck {
 
 	private final VotingNodes nodes;
 
-	HealthCheck(VotingNodes nodes) {
+	private final StateSync sync;
+
+	HealthCheck(VotingNodes nodes, StateSync sync) {
 		this.nodes = nodes;
+		this.sync = sync;
 	}
 
 	/**
@@ -39,7 +44,7 @@ final class HealthCheck {
 		for (int i = 0; i < this.nodes.size(); i++) {
 			int node = i;
 			this.nodes.link(i)
-				.probe(this.nodes.guard().statusQuery(),
+				.probe(this.nodes.guard().statusQuery(), this.sync.recordQuery(node),
 						wait.expect(node, (answer) -> poll.add(node, read(node, answer))));
 		}
 	}

@@ -106,7 +106,7 @@ public final class LockMonitor {
 	 * @param result called once on the engine thread, with the answers that came in time
 	 */
 	public void probe(Consumer<QuorumHealth> result) {
-		this.thread.run(() -> new HealthCheck(this.nodes).start(result), ClosedManagerFailure::raise);
+		this.thread.run(() -> new HealthCheck(this.nodes, this.sync).start(result), ClosedManagerFailure::raise);
 	}
 
 	/**
@@ -182,7 +182,7 @@ public final class LockMonitor {
 	 */
 	public CompletableFuture<Optional<Checkpoint.Saved>> queryValue(LockName lock, String key) {
 		String name = this.settings.fullNames(lock).get(0);
-		return QuorumCheckpoint.query(lock, new Operation.QueryValue(name, key), this.nodes);
+		return QuorumCheckpoint.query(lock, new Operation.QueryValue(name, key), this.nodes, this.sync);
 	}
 
 	/**

@@ -6,6 +6,6 @@ import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 
 /** An operation for a node, together with the receiver of its answers. */
-record NodeRequest(Operation operation, Consumer<Answer> reply) {
+public record NodeRequest(Operation operation, Consumer<Answer> reply) {
 
 }

@@ -6,16 +6,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.SyncOperation;
 import io.quorumlock.node.set.SyncableNode;
+import io.quorumlock.quorum.link.NodeRequest;
 import io.quorumlock.quorum.link.NodeResultCollector;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.status.NodeSyncStatus;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Timers;
-import org.jspecify.annotations.Nullable;
 
 /**
  * This instance's part in keeping the nodes of a Redis quorum in sync.
@@ -104,9 +106,6 @@ public final class StateSync {
 			this.tracker.publish();
 			checkSoonIfNeeded();
 		});
-		IntStream.range(0, this.nodes.size())
-			.forEach((node) -> this.nodes.link(node)
-				.accompanyHealthChecks(new SyncOperation.ReadRecord(this.namespace), (answer) -> read(node, answer)));
 		((SyncableNode) this.connections.get(0)).watchNodeSets((self, others) -> {
 			this.tracker.compare(self, others);
 			checkSoonIfNeeded();
@@ -129,6 +128,15 @@ public final class StateSync {
 	}
 
 	/**
+	 * Returns the request with which a health check reads a node's record too, or
+	 * {@code null} unless the store is a Redis quorum.
+	 */
+	public @Nullable NodeRequest recordQuery(int node) {
+		return this.applies
+				? new NodeRequest(new SyncOperation.ReadRecord(this.namespace), (answer) -> read(node, answer)) : null;
+	}
+
+	/**
 	 * Returns the status of each node by its name, as of the node's last answer. The map
 	 * is empty unless the store is a Redis quorum. Any thread may call this method.
 	 */
@@ -142,6 +150,14 @@ public final class StateSync {
 	 */
 	public boolean hasState(int node) {
 		return !this.applies || this.tracker.isInSync(node);
+	}
+
+	/**
+	 * Returns whether a node answers again, but the saved state may have been copied
+	 * without it. The other nodes may then agree on an outdated value.
+	 */
+	public boolean isMissedByCopy(int node) {
+		return this.tracker.isMissedByCopy(node);
 	}
 
 	/** Stops copying, and leaves the rest to another instance. */

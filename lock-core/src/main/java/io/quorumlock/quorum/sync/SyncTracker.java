@@ -1,5 +1,6 @@
 package io.quorumlock.quorum.sync;
 
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -9,12 +10,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.status.NodeSyncStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps what this instance has heard of the nodes and of the other instances, and
@@ -37,6 +39,9 @@ final class SyncTracker {
 
 	/** The nodes that have failed to answer since the others were last in sync. */
 	private final Set<Integer> absentees = new HashSet<>();
+
+	/** See {@link StateSync#isMissedByCopy}. */
+	private final BitSet missedByCopy = new BitSet();
 
 	/** An instance that {@linkplain SyncRules#savesElsewhere saves elsewhere}, if any. */
 	private @Nullable String dissenter;
@@ -77,6 +82,10 @@ final class SyncTracker {
 	/** Returns the status of each node by its name. Any thread may call this method. */
 	Map<String, NodeSyncStatus> status() {
 		return this.status;
+	}
+
+	boolean isMissedByCopy(int node) {
+		return this.missedByCopy.get(node);
 	}
 
 	boolean doubtsMark() {
@@ -144,7 +153,7 @@ final class SyncTracker {
 			String obstacle = this.nodes.servers().isContested(node)
 					? "waiting until all instances are connected to the same server"
 					: obstacle(this.readings.get(node), view);
-			this.nodes.link(node).setMissedByCopy(!areInSync && wasMissed(this.readings.get(node), view));
+			this.missedByCopy.set(node, !areInSync && wasMissed(this.readings.get(node), view));
 			all.put(this.names.get(node), new NodeSyncStatus(obstacle.isEmpty(), obstacle));
 		}
 		this.status = Map.copyOf(all);

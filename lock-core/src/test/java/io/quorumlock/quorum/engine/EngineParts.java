@@ -15,7 +15,7 @@ import io.quorumlock.quorum.session.SessionListener;
 import io.quorumlock.quorum.session.SessionTimes;
 import io.quorumlock.quorum.session.Sessions;
 import io.quorumlock.quorum.settings.QuorumSettings;
-import io.quorumlock.time.EngineThread;
+import io.quorumlock.quorum.sync.StateSync;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 
@@ -69,7 +69,7 @@ record EngineParts(LinkFactory links, GroupFactory groups, TimesFactory times, L
 	@FunctionalInterface
 	interface GroupFactory {
 
-		LeaseGroup create(Duration leaseTime, VotingNodes nodes, EngineThread thread, QuorumSettings settings,
+		LeaseGroup create(Duration leaseTime, VotingNodes nodes, StateSync sync, QuorumSettings settings,
 				LockListener events, Function<SessionListener, Sessions> sessions);
 
 	}

@@ -18,10 +18,10 @@ import io.quorumlock.quorum.session.SessionListener;
 import io.quorumlock.quorum.session.SessionTimes;
 import io.quorumlock.quorum.session.Sessions;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.quorum.sync.StateSync;
 import io.quorumlock.quorum.sync.SyncRules;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Variant;
-import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 
@@ -42,9 +42,9 @@ public class Production implements Variant {
 			}
 
 			@Override
-			LeaseGroup createGroup(Duration leaseTime, VotingNodes voters, EngineThread owner, QuorumSettings rules,
+			LeaseGroup createGroup(Duration leaseTime, VotingNodes voters, StateSync state, QuorumSettings rules,
 					LockListener listener, Function<SessionListener, Sessions> sessions) {
-				return parts.groups().create(leaseTime, voters, owner, rules, listener, sessions);
+				return parts.groups().create(leaseTime, voters, state, rules, listener, sessions);
 			}
 
 			@Override

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import org.junit.jupiter.api.Test;
+
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.link.LinkSettings;
 import io.quorumlock.quorum.link.NodeLink;
@@ -20,12 +22,13 @@ import io.quorumlock.quorum.session.SessionTimes;
 import io.quorumlock.quorum.session.Sessions;
 import io.quorumlock.quorum.session.Watchdog;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.quorum.sync.StateSync;
+import io.quorumlock.quorum.sync.SyncRules;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;
 import io.quorumlock.time.EngineThread;
-import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -128,7 +131,8 @@ class QuorumLeaseTests {
 		QuorumSettings settings = QuorumSettings.defaults("test", "client", nodes.quorum());
 		RollCall rollCall = new RollCall(nodes,
 				new RollCallSettings(Duration.ZERO, settings.drift(), new RollCallRules()), null, null, process);
-		return new LeaseGroup(Duration.ofSeconds(30), nodes, thread, settings, (event) -> {
+		StateSync sync = new StateSync(List.of(), nodes, "test", new SyncRules(), process);
+		return new LeaseGroup(Duration.ofSeconds(30), nodes, sync, settings, (event) -> {
 		}, (listener) -> new Sessions(links, new SessionTimes(Duration.ofSeconds(30), 0),
 				new InstanceIdentity("client", "replies", rollCall), listener,
 				new Watchdog(process, process.clock(), (late) -> {

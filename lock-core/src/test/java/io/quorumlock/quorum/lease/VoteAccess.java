@@ -6,7 +6,6 @@ import java.util.stream.Stream;
 import io.quorumlock.Lease;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.session.Session;
-import org.assertj.core.util.introspection.FieldSupport;
 
 /** Lets the simulation see on which votes a lease rests. */
 public final class VoteAccess {
@@ -17,7 +16,7 @@ public final class VoteAccess {
 	/** Returns the valid sessions under which a lease counts a vote of a node. */
 	public static Stream<SessionId> sessions(Lease lease, int node) {
 		QuorumLease granted = ((CallerLease) lease).lease();
-		LeaseGroup group = FieldSupport.EXTRACTION.fieldValue("group", LeaseGroup.class, granted);
+		LeaseGroup group = granted.group();
 		return Stream
 			.of(granted.voterSet().includes(node) ? group.sessions().current(node) : null,
 					granted.voterSet().includesFormer(node) ? group.sessions().former(node) : null)
