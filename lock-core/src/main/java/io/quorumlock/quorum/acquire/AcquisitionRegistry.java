@@ -16,6 +16,7 @@ import org.slf4j.LoggerFactory;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.lease.LeaseGroups;
+import io.quorumlock.quorum.lease.LeaseMessenger;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -177,7 +178,7 @@ public final class AcquisitionRegistry implements Acquirer {
 			tried.complete(null);
 			return tried;
 		}
-		lease.yieldTo(this.settings.instanceId());
+		LeaseMessenger.yieldTo(lease, this.settings.instanceId());
 		Duration left = Duration
 			.ofMillis(Math.min(TimeUnit.NANOSECONDS.toMillis(nanos), QuorumSettings.MAX_LEASE_TIME.toMillis()));
 		Duration storeTimeout = Collections.min(List.of(this.settings.storeTimeout(), SHUTDOWN_TIMEOUT));

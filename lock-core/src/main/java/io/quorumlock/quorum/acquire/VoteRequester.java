@@ -7,6 +7,7 @@ import io.quorumlock.event.NodeEvent;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.lease.LeaseGroup;
+import io.quorumlock.quorum.lease.LeaseMessenger;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.link.CombinedAnswer;
 import io.quorumlock.quorum.session.Session;
@@ -38,8 +39,8 @@ final class VoteRequester {
 			learnAboutNode(group, node, session, answer);
 			listener.voted(node, session, answer);
 		});
-		lease.ask(node, whole, (name) -> new Operation.Acquire(session.id(), lease.number(), name, lease.token(),
-				lease.block(), enqueue));
+		LeaseMessenger.ask(lease, node, whole, (name) -> new Operation.Acquire(session.id(), lease.number(), name,
+				lease.token(), lease.block(), enqueue));
 	}
 
 	private static void learnAboutNode(LeaseGroup group, int node, Session session, Answer answer) {

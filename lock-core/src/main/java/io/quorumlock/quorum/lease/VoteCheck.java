@@ -118,25 +118,16 @@ final class VoteCheck {
 
 	private void check(QuorumLease lease, Session session) {
 		this.unanswered++;
-		boolean[] heard = { false };
-		CombinedAnswer whole = new CombinedAnswer(lease.names().size(), (answer, holdsNothing) -> {
-			if (answer instanceof Answer.Overdue) {
-				return;
-			}
-
+		CombinedAnswer whole = CombinedAnswer.settled(lease.names().size(), (answer, holdsNothing) -> {
 			if (!session.isEnded() && countsVote(lease)) {
 				apply(lease, session, answer);
 			}
-
-			if (!heard[0]) {
-				heard[0] = true;
-				if (--this.unanswered == 0 && !isUndecided(answer)) {
-					sendSlice();
-				}
+		}, (first) -> {
+			if (--this.unanswered == 0 && !isUndecided(first)) {
+				sendSlice();
 			}
 		});
-
-		lease.ask(this.node, whole,
+		LeaseMessenger.ask(lease, this.node, whole,
 				(name) -> new Operation.CheckGrant(session.id(), lease.number(), name, lease.token(), lease.block()));
 	}
 
