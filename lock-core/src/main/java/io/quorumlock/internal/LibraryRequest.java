@@ -1,5 +1,7 @@
 package io.quorumlock.internal;
 
+import java.lang.reflect.Method;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,26 +12,50 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LibraryRequest {
 
-	private static final ThreadLocal<Boolean> RUNNING = ThreadLocal.withInitial(() -> false);
+	private static final LibraryRequest WITHOUT_METHOD = new LibraryRequest(null);
 
-	private LibraryRequest() {
+	private static final ThreadLocal<@Nullable LibraryRequest> CURRENT = new ThreadLocal<>();
+
+	private final @Nullable Method method;
+
+	private LibraryRequest(@Nullable Method method) {
+		this.method = method;
 	}
 
 	/** Makes a request with the mark, and returns its result. */
 	public static <T extends @Nullable Object, E extends Throwable> T run(SharedLease.Work<T, E> request) throws E {
-		Boolean outer = RUNNING.get();
-		RUNNING.set(true);
+		return run(null, request);
+	}
+
+	/**
+	 * Makes a request with the mark, and returns its result.
+	 * @param method the annotated method for which the lease is requested, if any
+	 */
+	public static <T extends @Nullable Object, E extends Throwable> T run(@Nullable Method method,
+			SharedLease.Work<T, E> request) throws E {
+		LibraryRequest outer = CURRENT.get();
+		CURRENT.set((method != null) ? new LibraryRequest(method) : WITHOUT_METHOD);
 		try {
 			return request.run();
 		}
 		finally {
-			RUNNING.set(outer);
+			CURRENT.set(outer);
 		}
 	}
 
 	/** Returns whether the library is making a request on this thread. */
 	public static boolean isRunning() {
-		return RUNNING.get();
+		return CURRENT.get() != null;
+	}
+
+	/**
+	 * Returns the annotated method for which this thread is making a request, if any. The
+	 * stack cannot tell, because the method has not started yet. If the method is
+	 * reactive, its caller may not be on the stack either.
+	 */
+	public static @Nullable Method method() {
+		LibraryRequest current = CURRENT.get();
+		return (current != null) ? current.method : null;
 	}
 
 }

@@ -6,16 +6,16 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
-import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.quorum.engine.LockManagerInternals;
 import io.quorumlock.status.NodeSyncStatus;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts a lock manager of the application, which has only the methods of
@@ -26,7 +26,7 @@ record ApplicationManagerAdapter(LockManager locks) implements LockManagerIntern
 
 	@Override
 	public Lease acquire(LeaseRequest request, List<String> legacyKeys) throws InterruptedException {
-		return LibraryRequest.run(() -> this.locks.acquire(withFirstOf(legacyKeys, request)));
+		return this.locks.acquire(withFirstOf(legacyKeys, request));
 	}
 
 	@Override

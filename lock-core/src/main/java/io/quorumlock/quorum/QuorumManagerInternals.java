@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
-import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.quorum.engine.LockManagerInternals;
@@ -27,7 +26,7 @@ record QuorumManagerInternals(QuorumLockManager locks) implements LockManagerInt
 
 	@Override
 	public Lease acquire(LeaseRequest request, List<String> legacyKeys) throws InterruptedException {
-		return legacyKeys.isEmpty() ? LibraryRequest.run(() -> this.locks.acquire(request))
+		return legacyKeys.isEmpty() ? this.locks.acquire(request)
 				: this.locks.acquireUnwatched(request, LegacyKeyStrategy.of(request, legacyKeys));
 	}
 

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
 public interface LockManagerInternals {
 
 	/**
-	 * Acquires a lease that the library releases itself, so that nobody is warned of
-	 * unprotected transactions.
+	 * Acquires a lease that the library releases itself. Call this method within a
+	 * {@code LibraryRequest}, so that nobody is warned of unprotected transactions.
 	 * @param request what to lock; it must have a single key if there are legacy keys
 	 * @param legacyKeys the keys that earlier versions lock instead, usually none. The
 	 * lease includes one of them. A lock manager of the application cannot choose, and is

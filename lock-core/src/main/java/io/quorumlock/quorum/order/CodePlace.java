@@ -6,6 +6,8 @@ import java.util.Iterator;
 
 import org.jspecify.annotations.Nullable;
 
+import io.quorumlock.internal.LibraryRequest;
+
 /**
  * The place in the application's code that requests a lock. Most places are never shown,
  * so the text is made only on demand.
@@ -20,7 +22,7 @@ public record CodePlace(@Nullable Method method, @Nullable StackFrame caller, St
 
 	/** Returns the place of the request that this thread is making. */
 	static CodePlace here() {
-		Method method = CallingMethod.current();
+		Method method = LibraryRequest.method();
 		return WALKER.walk((frames) -> new CodePlace(method, caller(frames.iterator(), method != null),
 				Thread.currentThread().getName()));
 	}

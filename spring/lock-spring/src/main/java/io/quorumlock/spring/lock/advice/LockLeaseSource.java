@@ -3,6 +3,8 @@ package io.quorumlock.spring.lock.advice;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
@@ -12,17 +14,16 @@ import io.quorumlock.LockName;
 import io.quorumlock.annotation.LockInterruptedException;
 import io.quorumlock.annotation.OnLeaseLost;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.engine.LockManagerInternals;
-import io.quorumlock.quorum.order.CallingMethod;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.observation.LockObservationContext;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link CallLeaseSource} for one call of a {@code @DistributedLock} method. It asks
@@ -71,9 +72,9 @@ record LockLeaseSource(LockManager locks, LeaseRequest request, List<String> leg
 
 	@Override
 	public Lease acquire() {
-		CallingMethod calling = new CallingMethod(this.definition.style().method());
-		try (calling) {
-			Lease lease = internals().acquire(this.request, this.legacyKeys);
+		try {
+			Lease lease = LibraryRequest.run(this.definition.style().method(),
+					() -> internals().acquire(this.request, this.legacyKeys));
 			if (lease == null && MockitoMocks.isMock(this.locks)) {
 				return LeaseScope.unlocked();
 			}
@@ -108,11 +109,9 @@ record LockLeaseSource(LockManager locks, LeaseRequest request, List<String> leg
 
 	@Override
 	public CompletionStage<Lease> acquireAsync() {
-		CallingMethod calling = new CallingMethod(this.definition.style().method());
-		try (calling) {
-			CompletionStage<Lease> lease = internals().acquireAsync(this.request, this.legacyKeys);
-			return MockitoMocks.isMock(this.locks) ? MockitoMocks.orUnlocked(lease) : lease;
-		}
+		CompletionStage<Lease> lease = LibraryRequest.run(this.definition.style().method(),
+				() -> internals().acquireAsync(this.request, this.legacyKeys));
+		return MockitoMocks.isMock(this.locks) ? MockitoMocks.orUnlocked(lease) : lease;
 	}
 
 	@Override
