@@ -30,10 +30,10 @@ import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.quorum.rollcall.RollCallRules;
 import io.quorumlock.quorum.rollcall.RollCallSettings;
 import io.quorumlock.quorum.session.InstanceIdentity;
+import io.quorumlock.quorum.session.RenewalTimer;
 import io.quorumlock.quorum.session.SessionListener;
 import io.quorumlock.quorum.session.SessionTimes;
 import io.quorumlock.quorum.session.Sessions;
-import io.quorumlock.quorum.session.Watchdog;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.sync.StateSync;
 import io.quorumlock.quorum.sync.SyncRules;
@@ -58,7 +58,7 @@ public class EngineAssembly {
 
 	final LockListeners events;
 
-	final Watchdog watchdog;
+	final RenewalTimer renewals;
 
 	final VotingNodes nodes;
 
@@ -99,7 +99,7 @@ public class EngineAssembly {
 		this.entropy = entropy;
 		this.thread = new EngineThread(ticker, timers, callbacks);
 		this.events = new LockListeners(log);
-		this.watchdog = new Watchdog(timers, ticker, (late) -> this.events.onEvent(new WokeLate(late)));
+		this.renewals = new RenewalTimer(timers, ticker, (late) -> this.events.onEvent(new WokeLate(late)));
 		this.nodes = VotingNodes.of(nodes, createLinks(nodes), settings, createServerRules(), this.thread, this.events,
 				entropy);
 		String replyChannel = entropy.id();
@@ -167,7 +167,7 @@ public class EngineAssembly {
 	private LeaseGroup createGroup(Duration leaseTime, String replyChannel) {
 		InstanceIdentity self = new InstanceIdentity(this.settings.instanceId(), replyChannel, this.rollCall);
 		return createGroup(leaseTime, this.nodes, this.sync, this.settings, this.events,
-				(listener) -> new Sessions(this.nodes.links(), createTimes(leaseTime), self, listener, this.watchdog,
+				(listener) -> new Sessions(this.nodes.links(), createTimes(leaseTime), self, listener, this.renewals,
 						this.thread.ticker(), this.entropy));
 	}
 

@@ -91,7 +91,7 @@ public final class EngineAccess {
 
 	/** Returns how many sessions an engine renews. Call it on the engine thread. */
 	public static int watched(LockEngine engine) {
-		return sizeOf(engine, "watchdog.entries");
+		return sizeOf(engine, "renewals.entries");
 	}
 
 	/** Returns for how many locks an engine keeps a queue or a group of readers. */

@@ -17,10 +17,10 @@ import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.quorum.rollcall.RollCallRules;
 import io.quorumlock.quorum.rollcall.RollCallSettings;
 import io.quorumlock.quorum.session.InstanceIdentity;
+import io.quorumlock.quorum.session.RenewalTimer;
 import io.quorumlock.quorum.session.Session;
 import io.quorumlock.quorum.session.SessionTimes;
 import io.quorumlock.quorum.session.Sessions;
-import io.quorumlock.quorum.session.Watchdog;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.sync.StateSync;
 import io.quorumlock.quorum.sync.SyncRules;
@@ -135,7 +135,7 @@ class QuorumLeaseTests {
 		return new LeaseGroup(Duration.ofSeconds(30), nodes, sync, settings, (event) -> {
 		}, (listener) -> new Sessions(links, new SessionTimes(Duration.ofSeconds(30), 0),
 				new InstanceIdentity("client", "replies", rollCall), listener,
-				new Watchdog(process, process.clock(), (late) -> {
+				new RenewalTimer(process, process.clock(), (late) -> {
 				}), process.clock(), process));
 	}
 

@@ -6,19 +6,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-import io.quorumlock.time.Ticker;
-import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+
+import io.quorumlock.time.Ticker;
+import io.quorumlock.time.Timers;
 
 /**
  * Triggers the renewals of sessions on the engine thread, and notices when they start
  * late. It schedules the next renewal before it runs the current renewal, so an exception
  * cannot stop the renewals.
  */
-public final class Watchdog {
+public final class RenewalTimer {
 
-	private static final Logger logger = LoggerFactory.getLogger(Watchdog.class);
+	private static final Logger logger = LoggerFactory.getLogger(RenewalTimer.class);
 
 	/** A delay that counts as late, because it is unusual even on a busy machine. */
 	private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -37,7 +38,7 @@ public final class Watchdog {
 	/** When that delay was recorded, on the monotonic clock. */
 	private volatile long lateAt;
 
-	public Watchdog(Timers timers, Ticker ticker, Consumer<Duration> late) {
+	public RenewalTimer(Timers timers, Ticker ticker, Consumer<Duration> late) {
 		this.timers = timers;
 		this.ticker = ticker;
 		this.late = late;
