@@ -18,7 +18,7 @@
  * <ol>
  * <li>{@code SessionTimes.deadline} computes the deadline of a session on one node. It is
  * the moment before the request to open or renew it was sent, plus the lease time, minus
- * the margin for clock drift. {@code NodeSession} takes that moment, and
+ * the margin for clock drift. {@code Watchdog} takes that moment, and
  * {@code ClockDrift.marginNanos} gives the margin.</li>
  * <li>{@code LeaseValidity.deadline} computes the deadline of a lease. It is the latest
  * moment at which the sessions on a quorum of the granting nodes are still valid. With a

@@ -13,9 +13,9 @@ import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 
 /**
- * Triggers the renewals of sessions on the engine thread, and notices when they start
- * late. It schedules the next renewal before it runs the current renewal, so an exception
- * cannot stop the renewals.
+ * Wakes each {@link Watchdog} on the engine thread when its renewal is due, and notices
+ * when that happens late. It schedules the next renewal before it runs the current
+ * renewal, so an exception cannot stop the renewals.
  */
 public final class RenewalTimer {
 
@@ -30,7 +30,7 @@ public final class RenewalTimer {
 
 	private final Consumer<Duration> late;
 
-	private final Map<NodeSession, Alarm> entries = new ConcurrentHashMap<>();
+	private final Map<Watchdog, Alarm> entries = new ConcurrentHashMap<>();
 
 	/** The latest recorded delay. */
 	private volatile long lateNanos;
@@ -44,39 +44,39 @@ public final class RenewalTimer {
 		this.late = late;
 	}
 
-	void wakeAfter(long delayNanos, NodeSession session) {
+	void wakeAfter(long delayNanos, Watchdog watchdog) {
 		long due = this.ticker.nanos() + delayNanos;
-		Alarm before = this.entries.put(session,
-				new Alarm(this.timers.schedule(delayNanos, () -> wake(session, due)), due));
+		Alarm before = this.entries.put(watchdog,
+				new Alarm(this.timers.schedule(delayNanos, () -> wake(watchdog, due)), due));
 		if (before != null) {
 			before.timer().cancel();
 		}
 	}
 
 	/** Brings the next wake-up forward if it would come later than the delay. */
-	void wakeWithin(long delayNanos, NodeSession session) {
-		Alarm alarm = this.entries.get(session);
+	void wakeWithin(long delayNanos, Watchdog watchdog) {
+		Alarm alarm = this.entries.get(watchdog);
 		if (alarm != null && alarm.due() - this.ticker.nanos() > delayNanos) {
-			wakeAfter(delayNanos, session);
+			wakeAfter(delayNanos, watchdog);
 		}
 	}
 
-	void forget(NodeSession session) {
-		Alarm alarm = this.entries.remove(session);
+	void forget(Watchdog watchdog) {
+		Alarm alarm = this.entries.remove(watchdog);
 		if (alarm != null) {
 			alarm.timer().cancel();
 		}
 	}
 
-	private void wake(NodeSession session, long due) {
+	private void wake(Watchdog watchdog, long due) {
 		long late = this.ticker.nanos() - due;
 		if (late >= LATE_NANOS) {
 			noteLate(late);
 			this.late.accept(Duration.ofNanos(late));
 		}
-		wakeAfter(session.intervalNanos(), session);
+		wakeAfter(watchdog.intervalNanos(), watchdog);
 		try {
-			session.wake();
+			watchdog.wake();
 		}
 		catch (RuntimeException ex) {
 			logger.error("The renewal of locks failed unexpectedly, and is tried again at the next interval. "
@@ -96,11 +96,11 @@ public final class RenewalTimer {
 	}
 
 	/**
-	 * Returns how late the watchdog recently woke up, for example after a pause of the
+	 * Returns how late the timer recently woke up, for example after a pause of the
 	 * process. A wake-up that is overdue counts too, because other threads may run first
 	 * after a pause. Any thread may call this method.
 	 * @param nanos how far to look back
-	 * @return the delay in nanoseconds, or zero if the watchdog was on time
+	 * @return the delay in nanoseconds, or zero if the timer was on time
 	 */
 	public long lateWithin(long nanos) {
 		long now = this.ticker.nanos();

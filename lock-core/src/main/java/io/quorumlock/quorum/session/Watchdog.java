@@ -1,6 +1,5 @@
 package io.quorumlock.quorum.session;
 
-import java.util.List;
 import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
@@ -15,9 +14,30 @@ import io.quorumlock.time.Moment;
 import io.quorumlock.time.Ticker;
 
 /**
- * Keeps this instance's session on one node alive, for one lease time. It opens the
- * session on first use, renews it whenever the {@link RenewalTimer} wakes it, and closes
- * it after a lease time without use.
+ * Renews this instance's locks on one node, so that they do not expire while they are
+ * held. It does not renew each lock. A node keeps a grant for as long as the
+ * <em>session</em> under which it was made, so the watchdog renews that session. There is
+ * one watchdog for each node and lease time. It opens the session on first use, and
+ * closes it after a lease time without use.
+ * <p>
+ * A renewal takes these steps:
+ * <ol>
+ * <li>The {@link RenewalTimer} calls {@link #wake()} after about a third of the lease
+ * time.
+ * <li>The watchdog notes the time, and sends the node one {@link Operation.Renew}. On
+ * Redis, the function {@code renew} of {@code lease-node.lua} answers it.
+ * <li>If the node confirms, the session's deadline becomes the noted time plus the lease
+ * time, minus a margin for clock drift. It counts from the request and not from the
+ * answer, so the session ends here before it ends on the node.
+ * <li>The watchdog tells its listener, the {@code LeaseGroup}, which moves the deadlines
+ * of the leases. A lease is held for as long as the sessions on a quorum of the nodes
+ * that granted it are valid. If that deadline passes, the lease is lost for good.
+ * </ol>
+ * <p>
+ * If the node does not confirm, the watchdog tries again after a twelfth of the lease
+ * time. If the node no longer knows the session, the watchdog opens a new one, under
+ * which the leases ask for the node's vote again. {@link SessionTimes} computes all these
+ * times.
  * <p>
  * A {@link Session} is first <em>opening</em> and has no deadline. It is
  * <em>confirmed</em> when the node has answered, and each confirmed renewal moves its
@@ -29,9 +49,9 @@ import io.quorumlock.time.Ticker;
  * <p>
  * There is at most one current session. An ended session is never opened again, because
  * that could revive grants that this instance has given up. Its successor gets a new id.
- * Only the engine thread uses this class.
+ * Only the engine thread, {@code lock-watchdog}, uses this class.
  */
-final class NodeSession {
+final class Watchdog {
 
 	private static final Answer NO_SESSION = new Answer.NotSent("there is no session");
 
@@ -39,7 +59,7 @@ final class NodeSession {
 
 	private final NodeLink link;
 
-	private final ReleaseBackoff backoff = new ReleaseBackoff();
+	private final ReleaseSender releases;
 
 	private final InstanceIdentity self;
 
@@ -68,10 +88,7 @@ final class NodeSession {
 	/** Whether the engine has shut down, so that no further session is opened. */
 	private boolean over;
 
-	/** Whether a repetition of the failed releases is scheduled. */
-	private boolean retrying;
-
-	NodeSession(int node, NodeLink link, Sessions.Context context) {
+	Watchdog(int node, NodeLink link, Sessions.Context context) {
 		this.node = node;
 		this.link = link;
 		this.self = context.self();
@@ -82,139 +99,14 @@ final class NodeSession {
 		this.timer = context.timer();
 		this.ticker = context.ticker();
 		this.entropy = context.entropy();
+		this.releases = new ReleaseSender(link, this.times, this.ticker, this::current);
 	}
 
-	@Nullable Session current() {
-		return this.current;
-	}
-
-	@Nullable Session former() {
-		return this.former;
-	}
+	// Renewing the session
 
 	/**
-	 * Returns whether a lease still counts a vote under the former session. Only the
-	 * monotonic clock can end that, because the wall clock may be set back.
+	 * Renews the session if it is still needed. The timer calls this at each interval.
 	 */
-	boolean countsFormerVote() {
-		Moment deadline = (this.former != null) ? this.former.deadline() : null;
-		return deadline != null && deadline.nanos() - this.ticker.nanos() > 0 && this.listener.hasFormerVote(this.node);
-	}
-
-	void renew() {
-		if (this.current != null) {
-			renew(this.current);
-		}
-	}
-
-	/**
-	 * Returns the session under which to ask for a grant. If there is no valid session,
-	 * opens a new session with an operation that goes ahead of the request.
-	 */
-	Session use() {
-		Session session = this.current;
-		if (session != null && session.deadline() != null && !session.deadline().isAhead(this.ticker)) {
-			abandon(session);
-		}
-		return open();
-	}
-
-	/** Replaces a session that the node no longer knows. Its votes stop counting. */
-	void gone(Session session) {
-		if (session == this.current) {
-			finish(session);
-			this.listener.forgotten(this.node);
-			this.listener.ended(this.node);
-			if (this.all.areUsed()) {
-				open();
-			}
-		}
-	}
-
-	/**
-	 * Replaces a session that the node has lost with its data. Its votes count until its
-	 * deadline, because the node is in quarantine.
-	 */
-	void restarted(Session session) {
-		if (session == this.current) {
-			finish(session);
-			boolean again = countsFormerVote();
-			if (!again) {
-				this.former = session;
-			}
-			this.listener.restarted(this.node, again);
-			if (this.all.areUsed()) {
-				open();
-			}
-		}
-	}
-
-	/**
-	 * Releases a grant, and repeats the release until the node confirms it or the session
-	 * ends.
-	 * @param first receives the answer to the first try
-	 */
-	void release(Session session, long lease, String name, Consumer<Answer> first) {
-		if (session.isEnded()) {
-			first.accept(NO_SESSION);
-			return;
-		}
-		send(session, new Operation.Release(session.id(), lease, name), first);
-	}
-
-	/**
-	 * Ends the session, also on the node, which ends all grants under it.
-	 * @param first receives the answer to the first try
-	 */
-	void close(Consumer<Answer> first) {
-		this.timer.forget(this);
-		Session session = this.current;
-		if (session == null) {
-			first.accept(NO_SESSION);
-			return;
-		}
-		finish(session);
-		closeOnNode(session, first);
-	}
-
-	/**
-	 * Closes the session for good. An attempt that is still under way must not open
-	 * another session, because nobody would close it.
-	 * @param first receives the answer to the first try
-	 */
-	void end(Consumer<Answer> first) {
-		this.over = true;
-		close(first);
-	}
-
-	/**
-	 * Renews the session a last time, lets it expire, and opens no further session.
-	 * @param neededNanos for how long the session must last, at most one lease time
-	 */
-	void letExpire(long neededNanos, Consumer<Answer> reply) {
-		this.over = true;
-		this.timer.forget(this);
-		Session session = this.current;
-		if (session == null) {
-			reply.accept(NO_SESSION);
-			return;
-		}
-		renew(session, this.times.lastMillis(neededNanos), reply);
-	}
-
-	/** Returns the regular time until the watchdog wakes this session again. */
-	long intervalNanos() {
-		return Math.min(this.times.renewNanos(this.link.longestElection(), this.entropy), trustNanos() / 3);
-	}
-
-	/** Returns how long the roll call lets a confirmation count. */
-	private long trustNanos() {
-		boolean isInRollCall = (this.current != null) ? this.current.id().isInRollCall()
-				: this.rollCall.takesPart(this.node);
-		return isInRollCall ? this.rollCall.trustNanos(this.node) : Long.MAX_VALUE;
-	}
-
-	/** Called by the watchdog at each interval, until it forgets this session. */
 	void wake() {
 		if (!this.all.wereUsedLately()) {
 			close((answer) -> {
@@ -228,48 +120,10 @@ final class NodeSession {
 		}
 	}
 
-	/**
-	 * Returns the current session, and opens it if there is none. A second session must
-	 * not be opened beside it: only one is renewed, so the grants under the other session
-	 * would be counted although they expire.
-	 */
-	private Session open() {
+	/** Renews the session now, if there is one. */
+	void renew() {
 		if (this.current != null) {
-			return this.current;
-		}
-		String prefix = this.rollCall.takesPart(this.node) ? SessionId.IN_ROLL_CALL : "";
-		Session session = new Session(new SessionId(prefix + this.entropy.id()));
-		if (this.over) {
-			session.end();
-			return session;
-		}
-		this.current = session;
-		this.timer.wakeAfter(intervalNanos(), this);
-		this.listener.renewing(this.node);
-		Asked asked = ask();
-		this.link.send(
-				new Operation.Open(session.id(), this.times.leaseMillis(), this.self.id(), this.self.replyChannel()),
-				(answer) -> opened(session, answer, asked));
-		return session;
-	}
-
-	private void opened(Session session, Answer answer, Asked asked) {
-		if (session.isEnded() || answer instanceof Answer.Overdue) {
-			return;
-		}
-		if (answer instanceof Answer.Ok) {
-			session.confirmUntil(deadline(session, asked));
-			this.listener.opened(this.node);
-		}
-		else {
-			// The node may or may not have this session, so drop it. If it expired
-			// unnoticed, opening the same id again would revive its grants.
-			finish(session);
-			if (!(answer instanceof Answer.NotSent)) {
-				closeOnNode(session);
-			}
-			this.listener.ended(this.node);
-			tryAgain();
+			renew(this.current);
 		}
 	}
 
@@ -290,7 +144,7 @@ final class NodeSession {
 				if (answer instanceof Answer.Missing && !session.isEnded()) {
 					missed(answer);
 				}
-				else if (!session.isEnded() && millis == NodeSession.this.times.leaseMillis()) {
+				else if (!session.isEnded() && millis == Watchdog.this.times.leaseMillis()) {
 					renewed(session, answer, asked);
 				}
 				reply.accept(answer);
@@ -301,9 +155,9 @@ final class NodeSession {
 			 * only overdue. Another renewal would then just wait in line and add load.
 			 */
 			private void missed(Answer answer) {
-				if (!this.repeated && (hasFailed(answer) || !NodeSession.this.link.isNeeded())) {
+				if (!this.repeated && (ReleaseSender.hasFailed(answer) || !Watchdog.this.link.isNeeded())) {
 					this.repeated = true;
-					NodeSession.this.listener.notRenewed(NodeSession.this.node);
+					Watchdog.this.listener.notRenewed(Watchdog.this.node);
 					tryAgain();
 				}
 			}
@@ -369,71 +223,187 @@ final class NodeSession {
 		}
 	}
 
+	/** Returns the regular time until the next {@link #wake()}. */
+	long intervalNanos() {
+		return Math.min(this.times.renewNanos(this.link.longestElection(), this.entropy), trustNanos() / 3);
+	}
+
+	/** Returns how long the roll call lets a confirmation count. */
+	private long trustNanos() {
+		boolean isInRollCall = (this.current != null) ? this.current.id().isInRollCall()
+				: this.rollCall.takesPart(this.node);
+		return isInRollCall ? this.rollCall.trustNanos(this.node) : Long.MAX_VALUE;
+	}
+
+	// Opening, replacing and closing the session
+
+	@Nullable Session current() {
+		return this.current;
+	}
+
+	@Nullable Session former() {
+		return this.former;
+	}
+
+	/**
+	 * Returns whether a lease still counts a vote under the former session. Only the
+	 * monotonic clock can end that, because the wall clock may be set back.
+	 */
+	boolean countsFormerVote() {
+		Moment deadline = (this.former != null) ? this.former.deadline() : null;
+		return deadline != null && deadline.nanos() - this.ticker.nanos() > 0 && this.listener.hasFormerVote(this.node);
+	}
+
+	/**
+	 * Returns the session under which to ask for a grant. If there is no valid session,
+	 * opens a new session with an operation that goes ahead of the request.
+	 */
+	Session use() {
+		Session session = this.current;
+		if (session != null && session.deadline() != null && !session.deadline().isAhead(this.ticker)) {
+			abandon(session);
+		}
+		return open();
+	}
+
+	/** Replaces a session that the node no longer knows. Its votes stop counting. */
+	void gone(Session session) {
+		if (session == this.current) {
+			finish(session);
+			this.listener.forgotten(this.node);
+			this.listener.ended(this.node);
+			if (this.all.areUsed()) {
+				open();
+			}
+		}
+	}
+
+	/**
+	 * Replaces a session that the node has lost with its data. Its votes count until its
+	 * deadline, because the node is in quarantine.
+	 */
+	void restarted(Session session) {
+		if (session == this.current) {
+			finish(session);
+			boolean again = countsFormerVote();
+			if (!again) {
+				this.former = session;
+			}
+			this.listener.restarted(this.node, again);
+			if (this.all.areUsed()) {
+				open();
+			}
+		}
+	}
+
+	/**
+	 * Releases a grant, and repeats the release until the node confirms it or the session
+	 * ends.
+	 * @param first receives the answer to the first try
+	 */
+	void release(Session session, long lease, String name, Consumer<Answer> first) {
+		if (session.isEnded()) {
+			first.accept(NO_SESSION);
+			return;
+		}
+		this.releases.release(session, new Operation.Release(session.id(), lease, name), first);
+	}
+
+	/**
+	 * Ends the session, also on the node, which ends all grants under it.
+	 * @param first receives the answer to the first try
+	 */
+	void close(Consumer<Answer> first) {
+		this.timer.forget(this);
+		Session session = this.current;
+		if (session == null) {
+			first.accept(NO_SESSION);
+			return;
+		}
+		finish(session);
+		this.releases.close(session, first);
+	}
+
+	/**
+	 * Closes the session for good. An attempt that is still under way must not open
+	 * another session, because nobody would close it.
+	 * @param first receives the answer to the first try
+	 */
+	void end(Consumer<Answer> first) {
+		this.over = true;
+		close(first);
+	}
+
+	/**
+	 * Renews the session a last time, lets it expire, and opens no further session.
+	 * @param neededNanos for how long the session must last, at most one lease time
+	 */
+	void letExpire(long neededNanos, Consumer<Answer> reply) {
+		this.over = true;
+		this.timer.forget(this);
+		Session session = this.current;
+		if (session == null) {
+			reply.accept(NO_SESSION);
+			return;
+		}
+		renew(session, this.times.lastMillis(neededNanos), reply);
+	}
+
+	/**
+	 * Returns the current session, and opens it if there is none. A second session must
+	 * not be opened beside it: only one is renewed, so the grants under the other session
+	 * would be counted although they expire.
+	 */
+	private Session open() {
+		if (this.current != null) {
+			return this.current;
+		}
+		String prefix = this.rollCall.takesPart(this.node) ? SessionId.IN_ROLL_CALL : "";
+		Session session = new Session(new SessionId(prefix + this.entropy.id()));
+		if (this.over) {
+			session.end();
+			return session;
+		}
+		this.current = session;
+		this.timer.wakeAfter(intervalNanos(), this);
+		this.listener.renewing(this.node);
+		Asked asked = ask();
+		this.link.send(
+				new Operation.Open(session.id(), this.times.leaseMillis(), this.self.id(), this.self.replyChannel()),
+				(answer) -> opened(session, answer, asked));
+		return session;
+	}
+
+	private void opened(Session session, Answer answer, Asked asked) {
+		if (session.isEnded() || answer instanceof Answer.Overdue) {
+			return;
+		}
+		if (answer instanceof Answer.Ok) {
+			session.confirmUntil(deadline(session, asked));
+			this.listener.opened(this.node);
+		}
+		else {
+			// The node may or may not have this session, so drop it. If it expired
+			// unnoticed, opening the same id again would revive its grants.
+			finish(session);
+			if (!(answer instanceof Answer.NotSent)) {
+				this.releases.close(session);
+			}
+			this.listener.ended(this.node);
+			tryAgain();
+		}
+	}
+
 	/** Gives up a session whose deadline has passed. */
 	private void abandon(Session session) {
 		finish(session);
-		closeOnNode(session);
+		this.releases.close(session);
 		this.listener.ended(this.node);
 	}
 
 	private void finish(Session session) {
 		session.end();
 		this.current = null;
-	}
-
-	private void closeOnNode(Session session) {
-		closeOnNode(session, (answer) -> {
-		});
-	}
-
-	private void closeOnNode(Session session, Consumer<Answer> first) {
-		closeOnNode(session, this.ticker.nanos() + this.times.surelyOverNanos(), first);
-	}
-
-	/** Sends the close, and repeats it until the session has surely expired anyway. */
-	private void closeOnNode(Session session, long over, Consumer<Answer> reply) {
-		this.link.send(new Operation.Close(session.id()), (answer) -> {
-			reply.accept(answer);
-			if (hasFailed(answer) && this.ticker.nanos() - over < 0) {
-				this.link.retry(answer, this.times.retryNanos(), () -> closeOnNode(session, over, (again) -> {
-				}));
-			}
-		});
-	}
-
-	private void send(Session session, Operation.Release release, Consumer<Answer> reply) {
-		this.link.send(release, (answer) -> {
-			if (!(answer instanceof Answer.Missing)) {
-				session.owed().remove(release);
-			}
-			else if (hasFailed(answer) && !session.isEnded()) {
-				session.owed().add(release);
-				if (!this.retrying) {
-					this.retrying = true;
-					long longest = this.times.retryNanos();
-					long pause = (answer instanceof Answer.Failed) ? this.backoff.next(this.ticker.nanos(), longest)
-							: longest;
-					this.link.retry(answer, pause, this::repeatReleases);
-				}
-			}
-			reply.accept(answer);
-		});
-	}
-
-	/** Returns whether an operation must be sent again. An overdue operation need not. */
-	private static boolean hasFailed(Answer answer) {
-		return answer instanceof Answer.Missing && !(answer instanceof Answer.Overdue);
-	}
-
-	private void repeatReleases() {
-		this.retrying = false;
-		if (this.current != null) {
-			Session session = this.current;
-			List<Operation.Release> owed = List.copyOf(session.owed());
-			session.owed().clear();
-			owed.forEach((release) -> send(session, release, (answer) -> {
-			}));
-		}
 	}
 
 	/** When a request was sent, and in which epoch of the roll call. */
