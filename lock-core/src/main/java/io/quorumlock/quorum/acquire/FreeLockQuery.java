@@ -48,7 +48,7 @@ final class FreeLockQuery {
 				found.accept(free());
 			}
 			else {
-				failed.accept(Votes.ofQuery(this.nodes, answers).refusal(Duration.ZERO));
+				failed.accept(MajorityVote.ofQuery(this.nodes, answers).refusal(Duration.ZERO));
 			}
 		});
 		QuorumWait wait = this.nodes.quorumWait();
@@ -113,7 +113,7 @@ final class FreeLockQuery {
 		Answer[] ofNode : this.candidates.get(index).answers) {
 			answers.add(ofNode[0]);
 		}
-		return Votes.ofQuery(this.nodes, answers).holder();
+		return MajorityVote.ofQuery(this.nodes, answers).holder();
 	}
 
 	/** A lock that is asked about, with the answers so far by node and by name. */
@@ -147,7 +147,7 @@ final class FreeLockQuery {
 			for (@Nullable
 			Answer[] ofNode : this.answers) {
 				for (Answer answer : ofNode) {
-					if (answer instanceof Answer.Free free && Votes.isCredible(free.highestToken())) {
+					if (answer instanceof Answer.Free free && MajorityVote.isCredible(free.highestToken())) {
 						highestToken = Math.max(highestToken, free.highestToken());
 					}
 				}

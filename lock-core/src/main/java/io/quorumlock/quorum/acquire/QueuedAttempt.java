@@ -123,7 +123,7 @@ final class QueuedAttempt extends Attempt {
 	 */
 	void passedOver(NodeMessage.Refused message) {
 		if (this.state != State.ASKING || message.token() != this.lease.token()
-				|| !Votes.isCredible(message.highestToken())) {
+				|| !MajorityVote.isCredible(message.highestToken())) {
 			return;
 		}
 		if (this.acquisition.hasWaitTimeLeft()) {

@@ -10,11 +10,11 @@
  * <li>An {@code Attempt} is one try, with a lease number of its own. A failed attempt
  * releases the grants that it has collected.
  * <li>A <em>voting round</em> asks every node once, with one proposed token.
- * {@code Votes} collects the answers. An attempt needs another voting round if its token
- * was too low or a node did not know the session.
+ * {@code MajorityVote} collects the answers. An attempt needs another voting round if its
+ * token was too low or a node did not know the session.
  * </ul>
  * <p>
- * After each vote, {@code Votes.verdict} says how the attempt stands:
+ * After each vote, {@code MajorityVote.verdict} says how the attempt stands:
  * <ul>
  * <li>{@code WON}: A quorum has granted the lock, and the caller gets the lease.</li>
  * <li>{@code OPEN}: The attempt waits for more answers.</li>
@@ -49,8 +49,8 @@
  * highest token is ahead of the clock, as it is after a roll call has ended a quarantine
  * early. Both only choose proposals. The nodes alone ensure that tokens rise.
  * <ul>
- * <li>{@code Votes} leaves out a node whose highest token is far above what a quorum
- * needs. The floor of a minority thus raises no tokens while the other nodes vote.
+ * <li>{@code MajorityVote} leaves out a node whose highest token is far above what a
+ * quorum needs. The floor of a minority thus raises no tokens while the other nodes vote.
  * <li>A waiter whose clock is below the highest token proposes a token at some distance
  * above it. The highest token rises with each grant, so later waiters land further back,
  * and each waiter's turn comes. Chance varies the distance, because waiters with equal

@@ -6,7 +6,7 @@ import java.util.Collections;
 import java.util.List;
 
 import io.quorumlock.node.Answer;
-import io.quorumlock.quorum.acquire.Votes.Verdict;
+import io.quorumlock.quorum.acquire.MajorityVote.Verdict;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.RestartGuard;
 import io.quorumlock.quorum.link.ServerAgreement;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-class VotesTests {
+class MajorityVoteTests {
 
 	// G granted, T taken, R refused, U unreachable, N not asked, ? pending
 	@ParameterizedTest
@@ -57,18 +57,18 @@ class VotesTests {
 
 	@Test
 	void lockThatIsBeingHandedOverIsNotSplit() {
-		Votes votes = votes(2, List.of(answer('T'), answer('T'), answer('U')));
+		MajorityVote votes = votes(2, List.of(answer('T'), answer('T'), answer('U')));
 		votes.add(0, new Answer.Granted());
 		assertThat(votes.isSplit()).isFalse();
 		assertThat(votes(2, List.of(answer('G'), answer('T'), answer('U'))).isSplit()).isTrue();
 	}
 
-	private static Votes votes(int quorum, List<Answer> answers) {
+	private static MajorityVote votes(int quorum, List<Answer> answers) {
 		List<NodeLink> links = Collections.nCopies(answers.size(), null);
 		VotingNodes nodes = new VotingNodes(links, quorum, new RestartGuard(links, Duration.ZERO, null, null, null),
 				new ServerAgreement(List.of(), links, "client", Duration.ZERO, new ServerAgreementRules(), null, null),
 				null, 0);
-		return Votes.ofQuery(nodes, answers);
+		return MajorityVote.ofQuery(nodes, answers);
 	}
 
 	private static @Nullable Answer answer(char letter) {

@@ -21,10 +21,18 @@ import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the answers of the nodes in one voting round, and derives the verdict from
- * them. Only the engine thread uses this class.
+ * Counts the votes of the nodes in one voting round, and decides whether a majority has
+ * granted the lock. An {@link Attempt} asks all nodes at the same time, {@linkplain #add
+ * adds} each answer as it arrives, and acts on the {@link #verdict()}.
+ * <p>
+ * A lock needs the grants of a <em>quorum</em>. That is {@code nodes / 2 + 1}, unless
+ * {@code lock.quorum} asks for more. Any two quorums share a node, and a node grants a
+ * lock to only one caller at a time, so two callers cannot both win. A node that is slow
+ * or down delays nobody as long as a quorum of the others grants the lock.
+ * <p>
+ * Only the engine thread uses this class.
  */
-final class Votes {
+final class MajorityVote {
 
 	/**
 	 * A node that reports a highest token above this limit is treated as faulty, because
@@ -62,7 +70,7 @@ final class Votes {
 	/** Whether the latest answer says that a node has refused the connection. */
 	private boolean isRefusal;
 
-	Votes(VotingNodes nodes, long token) {
+	MajorityVote(VotingNodes nodes, long token) {
 		this.nodes = nodes;
 		this.token = token;
 		this.votes = new Vote[nodes.size()];
@@ -73,9 +81,32 @@ final class Votes {
 		Arrays.fill(this.details, "");
 	}
 
+	/**
+	 * Returns the verdict so far. The voting round is decided as soon as a quorum has
+	 * granted the lock or can no longer grant it. An overdue answer counts as missing if
+	 * enough other nodes vote.
+	 */
+	Verdict verdict() {
+		int granted = count(Vote.GRANTED);
+		int possible = granted + count(Vote.PENDING);
+		if (granted >= this.nodes.quorum()) {
+			return Verdict.WON;
+		}
+		if (possible >= this.nodes.quorum()) {
+			return Verdict.OPEN;
+		}
+		int refused = refusalsWithinReach();
+		int voting = possible + refused + count(Vote.TAKEN);
+		if (voting < this.nodes.quorum()) {
+			return (voting + Integer.bitCount(this.overdue) >= this.nodes.quorum()) ? Verdict.SLOW
+					: Verdict.UNAVAILABLE;
+		}
+		return (refused > 0 && possible + refused >= this.nodes.quorum()) ? Verdict.REPEAT : Verdict.CONTENDED;
+	}
+
 	/** Counts the answers to a query. The answer of a pending node is {@code null}. */
-	static Votes ofQuery(VotingNodes nodes, List<@Nullable Answer> answers) {
-		Votes votes = new Votes(nodes, 0);
+	static MajorityVote ofQuery(VotingNodes nodes, List<@Nullable Answer> answers) {
+		MajorityVote votes = new MajorityVote(nodes, 0);
 		for (int node = 0; node < answers.size(); node++) {
 			Answer answer = answers.get(node);
 			if (answer != null) {
@@ -116,29 +147,6 @@ final class Votes {
 		if (isCredible(named)) {
 			this.highestTokens[node] = Math.max(this.highestTokens[node], named);
 		}
-	}
-
-	/**
-	 * Returns the verdict so far. The voting round is decided as soon as a quorum has
-	 * granted the lock or can no longer grant it. An overdue answer counts as missing if
-	 * enough other nodes vote.
-	 */
-	Verdict verdict() {
-		int granted = count(Vote.GRANTED);
-		int possible = granted + count(Vote.PENDING);
-		if (granted >= this.nodes.quorum()) {
-			return Verdict.WON;
-		}
-		if (possible >= this.nodes.quorum()) {
-			return Verdict.OPEN;
-		}
-		int refused = refusalsWithinReach();
-		int voting = possible + refused + count(Vote.TAKEN);
-		if (voting < this.nodes.quorum()) {
-			return (voting + Integer.bitCount(this.overdue) >= this.nodes.quorum()) ? Verdict.SLOW
-					: Verdict.UNAVAILABLE;
-		}
-		return (refused > 0 && possible + refused >= this.nodes.quorum()) ? Verdict.REPEAT : Verdict.CONTENDED;
 	}
 
 	/**
