@@ -139,14 +139,6 @@ final class RoleAcquirer {
 	}
 
 	/**
-	 * Returns when this instance last polled, attempted or led, by the ticker. Any thread
-	 * may call this.
-	 */
-	long activeAt() {
-		return this.activeAt;
-	}
-
-	/**
 	 * Returns whether the campaign was active recently, and so is not stuck. Any thread
 	 * may call this.
 	 */

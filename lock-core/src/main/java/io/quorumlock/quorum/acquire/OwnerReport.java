@@ -20,8 +20,4 @@ import org.jspecify.annotations.Nullable;
 public record OwnerReport(@Nullable HolderOrWaiter holder, Duration remaining, int answered, boolean quorum,
 		@Nullable String successor) {
 
-	public OwnerReport(@Nullable HolderOrWaiter holder, Duration remaining, int answered, boolean quorum) {
-		this(holder, remaining, answered, quorum, null);
-	}
-
 }

@@ -61,11 +61,6 @@ public final class CommandRouter {
 		return this.mailbox != null && this.mailbox.isPolled();
 	}
 
-	/** Returns the mailbox, or {@code null} if the store has none. */
-	public @Nullable Mailbox mailbox() {
-		return this.mailbox;
-	}
-
 	/** Returns the poller, or {@code null} if the store has no mailbox. */
 	public @Nullable MailboxPoller poller() {
 		return this.poller;

@@ -3,6 +3,9 @@ package io.quorumlock.election.campaign;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
+import org.assertj.core.util.introspection.FieldSupport;
+import org.jspecify.annotations.Nullable;
+
 import io.quorumlock.Lease;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
@@ -15,7 +18,6 @@ import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.time.Ticker;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Makes elections whose events are delivered on threads of the test's, and looks into
@@ -72,7 +74,8 @@ public final class ElectionAccess {
 	 * @return nanoseconds of its ticker
 	 */
 	public static long activeAt(Leadership leadership) {
-		return ((CampaignLeadership) leadership).campaign.acquirer.activeAt();
+		return FieldSupport.EXTRACTION.fieldValue("activeAt", Long.class,
+				((CampaignLeadership) leadership).campaign.acquirer);
 	}
 
 	/**

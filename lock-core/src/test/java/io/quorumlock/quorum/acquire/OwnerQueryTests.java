@@ -41,7 +41,7 @@ class OwnerQueryTests {
 
 	@Test
 	void freeLockIsFree() {
-		assertThat(queryOwner(this.cluster.client())).isEqualTo(new OwnerReport(null, Duration.ZERO, 3, true));
+		assertThat(queryOwner(this.cluster.client())).isEqualTo(new OwnerReport(null, Duration.ZERO, 3, true, null));
 	}
 
 	@Test

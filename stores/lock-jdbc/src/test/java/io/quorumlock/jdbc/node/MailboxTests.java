@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
+import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -196,7 +197,8 @@ class MailboxTests {
 	}
 
 	private static <T> T ask(QuorumLockManager manager, Function<Mailbox, CompletionStage<T>> question) {
-		Mailbox mailbox = manager.engine().coordination().commands().mailbox();
+		Mailbox mailbox = FieldSupport.EXTRACTION.fieldValue("mailbox", Mailbox.class,
+				manager.engine().coordination().commands());
 		return CompletableFuture.supplyAsync(() -> question.apply(mailbox), manager.engine().timers()::execute)
 			.thenCompose(Function.identity())
 			.join();

@@ -51,11 +51,6 @@ public final class BatchCodec {
 
 	private final String membersKey;
 
-	/** Creates a codec for a node on which this instance does not register. */
-	public BatchCodec(RedisNodeSettings settings) {
-		this(settings, "");
-	}
-
 	/**
 	 * Creates a codec for one node.
 	 * @param membersKey the key under which the instances of the namespace register, or

@@ -56,7 +56,7 @@ class IdleCostTests {
 
 	private final class CountingNode implements LeaseNode {
 
-		private final BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults());
+		private final BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults(), "");
 
 		private final ScriptNode script;
 

@@ -48,7 +48,7 @@ class LeaseScriptContractTests extends LeaseNodeContract {
 
 	private ScriptNode script;
 
-	private final BatchCodec codec = new BatchCodec(this.settings);
+	private final BatchCodec codec = new BatchCodec(this.settings, "");
 
 	private int markers;
 
@@ -213,7 +213,7 @@ class LeaseScriptContractTests extends LeaseNodeContract {
 
 		@Override
 		protected BatchResult submitWithoutRollCall(List<Operation> operations) {
-			BatchCodec without = new BatchCodec(LeaseScriptContractTests.this.settings.withRollCall(false));
+			BatchCodec without = new BatchCodec(LeaseScriptContractTests.this.settings.withRollCall(false), "");
 			return LeaseScriptContractTests.this.script.submit(without, 1, operations);
 		}
 

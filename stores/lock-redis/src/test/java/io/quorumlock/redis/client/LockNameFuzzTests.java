@@ -71,7 +71,7 @@ class LockNameFuzzTests {
 				// Is not a name
 			}
 		}
-		BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults());
+		BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults(), "");
 		try (RedisServer server = RedisServer.shared();
 				ScriptNode script = new ScriptNode(RedisURI.create(server.uri()))) {
 			List<Operation> batch = new ArrayList<>();

@@ -131,7 +131,7 @@ class RandomRollCallSequencesTests {
 				.stream()
 				.map(RandomRollCallSequencesTests::comparable)
 				.toList();
-			BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults().withRollCall(takesPart));
+			BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults().withRollCall(takesPart), "");
 			String[] arguments = this.script.encode(codec, 1, batch);
 			arguments[SWEPT_AFTER] = Long.toString(Long.MAX_VALUE);
 			BatchResult actual = this.script.submit(LeaseScript.KEY, codec, arguments, batch)

@@ -88,7 +88,7 @@ class ScriptSequences extends RandomSequencesContract {
 
 		private final List<String> heard = new ArrayList<>();
 
-		private final BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults());
+		private final BatchCodec codec = new BatchCodec(RedisNodeSettings.defaults(), "");
 
 		private final String maxSkewMicros;
 

@@ -45,7 +45,7 @@ class WitnessScriptTests {
 
 	private final SplittableRandom random = new SplittableRandom(Cases.seed());
 
-	private final BatchCodec codec = new BatchCodec(PatientNodes.settings());
+	private final BatchCodec codec = new BatchCodec(PatientNodes.settings(), "");
 
 	private final RedisServer server = RedisServer.start();
 

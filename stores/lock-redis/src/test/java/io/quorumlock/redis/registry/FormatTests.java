@@ -147,7 +147,7 @@ class FormatTests {
 		speaker.say("It reports a roll", 3, heartbeat("bob", new Report(new MembershipView(7, 2), enteredAt)));
 		speaker.say("A session on the roll", 3,
 				new Operation.Open(new SessionId(SessionId.IN_ROLL_CALL + "dan"), 3_600_000, "host-d", "ear-d"));
-		speaker.codec = new BatchCodec(RedisNodeSettings.defaults().withRollCall(false));
+		speaker.codec = new BatchCodec(RedisNodeSettings.defaults().withRollCall(false), "");
 		speaker.say("A connection without the roll call", 3, heartbeat("cat", Report.NONE));
 	}
 

@@ -165,7 +165,7 @@ class BatchCodecTests {
 	void connectionThatIsSwitchedOffOrHasSeveralPartsDoesNotTakePartInTheRollCall() {
 		RedisNodeSettings usual = RedisNodeSettings.defaults();
 		for (RedisNodeSettings settings : List.of(usual.withRollCall(false).withParts(1), usual.withParts(2))) {
-			BatchCodec without = new BatchCodec(settings);
+			BatchCodec without = new BatchCodec(settings, "");
 			assertThat(without.encode(1, "run", List.of())).endsWith("run", "0");
 			assertThat(without.decode(List.of(HEARTBEAT), List.of("V 5 6 0 3000 new")).answer(0)).isEqualTo(VOTING);
 			assertThat(without.decode(List.of(HEARTBEAT), List.of("R 5 6 0 3000 new roll 8 2 1 9 40 1 0")))

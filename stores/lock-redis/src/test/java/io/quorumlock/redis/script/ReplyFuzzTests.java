@@ -56,7 +56,7 @@ class ReplyFuzzTests {
 
 	private static final String CAUSE = "^(R(?: \\d+){4}) [^ ]*";
 
-	private static final BatchCodec CODEC = new BatchCodec(RedisNodeSettings.defaults());
+	private static final BatchCodec CODEC = new BatchCodec(RedisNodeSettings.defaults(), "");
 
 	private final SplittableRandom random = new SplittableRandom(Cases.seed());
 

@@ -32,7 +32,7 @@ class RollCallScriptTests extends OnVotingServer {
 		run(1, OPEN);
 		flag();
 		assertThat(lockAndRelease(this.codec, this.clock.micros() + 1)).containsExactly("+", "O");
-		requireSlowPath(new BatchCodec(RedisNodeSettings.defaults().withRollCall(false)), this.clock.micros() + 2);
+		requireSlowPath(new BatchCodec(RedisNodeSettings.defaults().withRollCall(false), ""), this.clock.micros() + 2);
 	}
 
 	@Test
@@ -44,7 +44,7 @@ class RollCallScriptTests extends OnVotingServer {
 		requireSlowPath(this.codec, floor + 1);
 		earlyEnd();
 		requireSlowPath(this.codec, floor);
-		requireSlowPath(new BatchCodec(RedisNodeSettings.defaults().withRollCall(false)), floor + 1);
+		requireSlowPath(new BatchCodec(RedisNodeSettings.defaults().withRollCall(false), ""), floor + 1);
 		assertThat(lockAndRelease(this.codec, floor + 1)).containsExactly("+", "O");
 	}
 

@@ -41,7 +41,7 @@ class WaiterWithoutChannelsTests {
 					new Operation.Acquire(ANN, 1, "n", 5, 10, false), new Operation.Acquire(BOB, 2, "n", 20, 3, true),
 					new Operation.Release(ANN, 1, "n"));
 			redis.eval(ScriptClock.SOURCE, ScriptOutputType.MULTI, new String[] { LeaseScript.KEY }, new ScriptClock()
-				.stamp(new BatchCodec(RedisNodeSettings.defaults()).encode(1, "run-1", operations)));
+				.stamp(new BatchCodec(RedisNodeSettings.defaults(), "").encode(1, "run-1", operations)));
 			assertThat(redis.hget(LeaseScript.KEY, "n:n")).isEqualTo(record);
 		}
 	}

@@ -144,7 +144,7 @@ class JobPollerTests {
 			.completedFuture(key.startsWith(RunHistory.key("")) ? Optional.of(history) : Optional.empty()));
 		willAnswer((call) -> {
 			Consumer<OwnerReport> answer = call.getArgument(1);
-			answer.accept(new OwnerReport(new HolderOrWaiter(holder, 1), Duration.ofSeconds(1), 1, true));
+			answer.accept(new OwnerReport(new HolderOrWaiter(holder, 1), Duration.ofSeconds(1), 1, true, null));
 			return null;
 		}).given(this.engine).findHolder(any(), any());
 		return this.registry.addFromCode(JOB, LOCK).readStatus().join().state() == JobStatus.State.RUNNING;
@@ -156,7 +156,7 @@ class JobPollerTests {
 		EngineThread thread = this.engine.thread();
 		willAnswer(answerVoid((Runnable task, Runnable otherwise) -> task.run())).given(thread).run(any(), any());
 		willAnswer(answerVoid((LockName lock, Consumer<OwnerReport> answer) -> answer
-			.accept(new OwnerReport(null, Duration.ZERO, 0, false)))).given(this.engine).findHolder(any(), any());
+			.accept(new OwnerReport(null, Duration.ZERO, 0, false, null)))).given(this.engine).findHolder(any(), any());
 		willAnswer((call) -> savedValues.apply(call.getArgument(1))).given(this.engine).queryValue(any(), any());
 	}
 
