@@ -20,7 +20,9 @@ import io.quorumlock.quorum.lease.RoleLease;
 /**
  * One term of this instance as a leader, from the grant of the role's lease to the end of
  * the term. It opens the {@link LeaderGate}, monitors the lease, and steps down in an
- * orderly way.
+ * orderly way. It posts the leadership events: {@link LeadershipGranted} in
+ * {@link #begin}, and {@link LeadershipRevoked} at the end. The
+ * {@link RoleEventDispatcher} delivers them to the application.
  * <p>
  * A term starts in {@code LEADING}, or in {@code WARMING} if the listeners have to handle
  * the grant first. It is {@code AT_RISK} while renewals are late. Stepping down waits for
