@@ -31,6 +31,11 @@ class NodeChangeSimulationTests {
 	}
 
 	@Test
+	void copyThatMeetsANodeWhichWasEmptiedAgainBreaksNothing() {
+		assertThat(Simulation.run(new NodeChangeHistories(), 1799083738243L, 1).failures()).isEmpty();
+	}
+
+	@Test
 	void copyingBesideQueuesPermitsAndRolesBreaksNothing() {
 		Simulation simulation = Simulation.run(new WithRollCall() {
 

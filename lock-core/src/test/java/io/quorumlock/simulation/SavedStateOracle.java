@@ -32,6 +32,13 @@ final class SavedStateOracle {
 	/** The values that were confirmed when each server was added or lost its data. */
 	private final Map<Server, Map<String, Long>> owed = new HashMap<>();
 
+	/**
+	 * What was owed when each instance began to read its latest page. If the target is
+	 * emptied again while the copy is on its way, the copy cannot have the values that
+	 * were saved meanwhile. S1 requires them before the target is in sync.
+	 */
+	private final Map<SimulatedProcess, Map<Server, Map<String, Long>>> owedAtScan = new HashMap<>();
+
 	/** Whether each instance reaches all its servers, and so finds the latest values. */
 	boolean reachesAll;
 
@@ -66,6 +73,7 @@ final class SavedStateOracle {
 	/** Notes that a server is new or has lost data. */
 	void lacksState(Server server) {
 		this.owed.put(server, new TreeMap<>(this.values));
+		server.node().onScan = () -> this.owedAtScan.put(server.node().client, Map.copyOf(this.owed));
 		server.node().onCopy = (id, copy) -> requireFaithful(server, id, copy);
 	}
 
@@ -73,7 +81,7 @@ final class SavedStateOracle {
 		String name = id.split("/", 2)[1];
 		require(name.startsWith("sim/") || name.startsWith("/"), "S2", "%s belongs to another application", name);
 		require(copy.saved().compareTo(target.node().value(id).saved()) >= 0, "I12", "%s went back on %s", id, target);
-		long due = this.owed.get(target).getOrDefault(name, 0L);
+		long due = this.owedAtScan.get(target.node().client).get(target).getOrDefault(name, 0L);
 		require(!this.reachesAll || number(copy.saved()) >= due, "S2", "%s got %s instead of %d", target, copy, due);
 		long shift = this.quorum.servers.stream()
 			.filter((source) -> source.node().value(id).saved().equals(copy.saved()))

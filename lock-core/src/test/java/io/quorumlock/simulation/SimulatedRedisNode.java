@@ -37,6 +37,10 @@ public class SimulatedRedisNode extends SimulatedNode {
 
 	public SimulatedWitness witness = new SimulatedWitness();
 
+	/** Runs when a page is scanned, which is its first read. */
+	Runnable onScan = () -> {
+	};
+
 	/** Receives the id of each value that is about to be stored as a copy. */
 	BiConsumer<String, NameRecord.Value> onCopy = (id, value) -> {
 	};
@@ -79,6 +83,7 @@ public class SimulatedRedisNode extends SimulatedNode {
 					this.records.getOrDefault(read.namespace(), ""));
 		}
 		if (operation instanceof SyncOperation.Scan scan) {
+			this.onScan.run();
 			return scan(scan);
 		}
 		if (operation instanceof SyncOperation.Fetch fetch) {
