@@ -2,11 +2,11 @@
  * This package is internal and may change in any version.
  * <p>
  * The parts that are specific to {@link io.quorumlock.annotation.DistributedLock}:
- * reading the annotation, asking the lock manager, and observe mode.
+ * reading the annotation, asking the lock manager, and observe mode. Begin with
+ * {@link LockLeaseSourceResolver}.
  * <p>
- * The aspect that intercepts the annotation is not in this package. Begin with
- * {@link io.quorumlock.spring.method.call.LockAspect}, which calls
- * {@link LockLeaseSourceResolver} here.
+ * The aspect that intercepts the annotation is
+ * {@link io.quorumlock.spring.method.call.LockAspect}, in another package.
  */
 @NullMarked
 package io.quorumlock.spring.lock.advice;
