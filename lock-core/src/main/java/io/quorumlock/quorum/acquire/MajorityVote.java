@@ -25,10 +25,15 @@ import org.jspecify.annotations.Nullable;
  * granted the lock. An {@link Attempt} asks all nodes at the same time, {@linkplain #add
  * adds} each answer as it arrives, and acts on the {@link #verdict()}.
  * <p>
- * A lock needs the grants of a <em>quorum</em>. That is {@code nodes / 2 + 1}, unless
- * {@code lock.quorum} asks for more. Any two quorums share a node, and a node grants a
- * lock to only one caller at a time, so two callers cannot both win. A node that is slow
- * or down delays nobody as long as a quorum of the others grants the lock.
+ * A lock needs the grants of a <em>quorum</em>. That is {@code nodes / 2 + 1}
+ * ({@code QuorumSettings.majority}), unless {@code lock.quorum} asks for more. Any two
+ * quorums share a node, and a node grants a lock to only one caller at a time, so two
+ * callers cannot both win.
+ * <p>
+ * A node that is slow or down delays nobody as long as a quorum of the others grants the
+ * lock. If the quorum needs a slow node, the call waits for that node until its wait time
+ * is over, or for the store timeout if it has no wait time. If too few nodes can vote,
+ * the attempt releases its grants, and the call tries again while it has time left.
  * <p>
  * Only the engine thread uses this class.
  */
@@ -83,8 +88,8 @@ final class MajorityVote {
 
 	/**
 	 * Returns the verdict so far. The voting round is decided as soon as a quorum has
-	 * granted the lock or can no longer grant it. An overdue answer counts as missing if
-	 * enough other nodes vote.
+	 * granted the lock or can no longer grant it. Overdue answers are awaited only if the
+	 * nodes that vote without them are no quorum.
 	 */
 	Verdict verdict() {
 		int granted = count(Vote.GRANTED);

@@ -25,6 +25,7 @@ public final class MessageChannels {
 
 	private boolean closed;
 
+	/** Creates the channels, to none of which this instance listens yet. */
 	public MessageChannels(VotingNodes nodes) {
 		this.nodes = nodes;
 	}

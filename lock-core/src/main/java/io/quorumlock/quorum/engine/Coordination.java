@@ -17,9 +17,9 @@ import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Entropy;
 
 /**
- * All that leader election and jobs need of an engine: leases for the library itself, a
- * look at the locks of other instances, and messages to those instances. No method
- * blocks, and any thread may call each of them.
+ * What leader election and jobs need of an engine: leases for the library itself, a look
+ * at the locks of other instances, and messages to those instances. No method blocks, and
+ * any thread may call each of them.
  */
 public interface Coordination {
 

@@ -35,17 +35,23 @@ import io.quorumlock.time.Ticker;
  * </ol>
  * <p>
  * If the node does not confirm, the watchdog tries again after a twelfth of the lease
- * time. If the node no longer knows the session, the watchdog opens a new one, under
- * which the leases ask for the node's vote again. {@link SessionTimes} computes all these
- * times.
+ * time, unless the answer is only overdue and the quorum has to wait for it anyway.
+ * {@link SessionTimes} computes all these times.
+ * <p>
+ * If the node no longer knows the session, its votes stop counting, and a lease that is
+ * left with fewer votes than the quorum is lost at once. If the node has lost its data,
+ * it grants nothing new during its <em>quarantine</em>, so its votes count until the
+ * session's deadline. In both cases the watchdog opens a new session, under which the
+ * leases ask for the node's vote again.
  * <p>
  * A {@link Session} is first <em>opening</em> and has no deadline. It is
  * <em>confirmed</em> when the node has answered, and each confirmed renewal moves its
  * deadline. It <em>ends</em> when the node no longer knows it, when its opening fails,
  * when it is needed after its deadline, or when it is closed.
  * <p>
- * While this instance is a newcomer in the roll call, a confirmation counts only for a
- * short time, and the session is renewed more often.
+ * A quarantine ends early when all known instances have reported back, which is the
+ * <em>roll call</em>. While this instance is a newcomer that the roll call does not know,
+ * a confirmation counts only for a short time, and the session is renewed more often.
  * <p>
  * There is at most one current session. An ended session is never opened again, because
  * that could revive grants that this instance has given up. Its successor gets a new id.

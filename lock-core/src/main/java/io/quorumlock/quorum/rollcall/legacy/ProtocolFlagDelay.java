@@ -25,17 +25,20 @@ public final class ProtocolFlagDelay {
 
 	private State state = State.NEVER_WAITED;
 
+	/** Creates a delay for a node that has not been heard from. */
 	public ProtocolFlagDelay(boolean givesUpFlagging, Ticker ticker) {
 		this.givesUpFlagging = givesUpFlagging;
 		this.ticker = ticker;
 		this.unflaggedUntil = ticker.nanos();
 	}
 
+	/** Returns for how much longer the node should stay without its flag. */
 	public long unflaggedMillis() {
 		return (this.state == State.BROKEN_AGAIN && this.givesUpFlagging) ? StatusRules.UNFLAGGED_MILLIS
 				: TimeUnit.NANOSECONDS.toMillis(Math.max(0, this.unflaggedUntil - this.ticker.nanos()));
 	}
 
+	/** Notes what the node has said about its flag. */
 	public void heard(Answer.RollCallStatus answer) {
 		this.unflaggedUntil = this.ticker.nanos() + TimeUnit.MILLISECONDS.toNanos(answer.unflaggedMillis());
 		boolean waits = answer.unflaggedMillis() > 0;

@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The check behind the {@code lock} health indicator. It reports {@code UP} while the
  * store of the {@link LockManager} can grant locks, and {@code OUT_OF_SERVICE} otherwise.
+ * A conflict between instances appears in the details, but does not change the status.
  *
  * @param failover supplies a description of what a failover can do to locks, or
  * {@code null} if the store does not fail over
