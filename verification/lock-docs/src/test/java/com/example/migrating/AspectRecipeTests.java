@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 
-import com.example.migrating.FromAspect.LockAspect;
+import com.example.migrating.FromAspect.RedisLockAspect;
 import com.example.migrating.FromAspect.RedissonAspect;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -37,9 +37,9 @@ class AspectRecipeTests extends RecipeSupport {
 
 	private static final List<Class<?>> OLD = List.of(RedissonAspect.class);
 
-	private static final List<Class<?>> BOTH = List.of(RedissonAspect.class, LockAspect.class);
+	private static final List<Class<?>> BOTH = List.of(RedissonAspect.class, RedisLockAspect.class);
 
-	private static final List<Class<?>> NEW = List.of(LockAspect.class);
+	private static final List<Class<?>> NEW = List.of(RedisLockAspect.class);
 
 	private static final LeaseRequest ORDER = LeaseRequest.of(LockName.of("orders", "1").in(LockScope.GLOBAL));
 
@@ -108,7 +108,7 @@ class AspectRecipeTests extends RecipeSupport {
 
 	@Test
 	void secondAspectTakesTheLocksInTheSameOrderAsCode() throws Exception {
-		ApplicationContext shop = start("shop", Orders.class, RedissonAspect.class, LockAspect.class);
+		ApplicationContext shop = start("shop", Orders.class, RedissonAspect.class, RedisLockAspect.class);
 		assertThat(codeBeside(shop, () -> shop.getBean(Orders.class).payPatiently(1))).containsExactly(true, DONE);
 	}
 

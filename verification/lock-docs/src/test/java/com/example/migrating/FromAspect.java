@@ -52,7 +52,7 @@ class FromAspect {
 	@Aspect
 	@Component
 	@Order(0)
-	record LockAspect(LockTemplate locks) {
+	record RedisLockAspect(LockTemplate locks) {
 
 		@Around("@annotation(lock)")
 		Object around(ProceedingJoinPoint call, RedisLock lock) throws Exception {
