@@ -1,9 +1,11 @@
 package io.quorumlock.etcd.client;
 
 import java.net.URI;
+import java.util.List;
 
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,6 +36,14 @@ class EtcdProblemsTests {
 		NodeProblem problem = EtcdProblems.refusal(URI.create("https://one:1"), status, body, "locks/").problem();
 		assertThat(problem.kind()).isEqualTo(kind);
 		assertThat(problem.reason()).contains(reason).doesNotContain("p1anted");
+	}
+
+	@Test
+	void serverThatCannotKeepLocksOffersOtherStores() {
+		URI member = URI.create("https://one:1");
+		assertThat(
+				List.of(EtcdProblems.noGateway(member), EtcdProblems.peerPort(member), EtcdProblems.noMember(member)))
+			.allSatisfy((failure) -> assertThat(failure.problem().remedy()).contains("another store"));
 	}
 
 	@ParameterizedTest

@@ -1,10 +1,12 @@
 package io.quorumlock.jdbc.node;
 
+import java.lang.reflect.Constructor;
 import java.sql.SQLException;
 
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
+import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,14 @@ class DatabaseFailureTests {
 		NodeProblem problem = DatabaseFailure.problem(new SQLException(message + " p1anted", state), false);
 		assertThat(problem.kind()).isEqualTo(kind);
 		assertThat(problem.reason()).contains(reason).doesNotContain("p1anted");
+	}
+
+	@Test
+	void unsupportedDatabaseOffersOtherStores() throws Exception {
+		Constructor<UnsupportedDatabaseException> create = UnsupportedDatabaseException.class
+			.getDeclaredConstructor(String.class);
+		create.setAccessible(true);
+		assertThat(DatabaseFailure.problem(create.newInstance("Abacus"), true).remedy()).contains("another store");
 	}
 
 	@Test

@@ -74,6 +74,8 @@ class MongoFailuresTests {
 		NodeProblem problem = new MongoFailures(settings, "shop", none).problem(failure, NO_SERVERS);
 		assertThat(problem.kind()).isEqualTo(kind);
 		assertThat(problem.reason()).contains(reason).doesNotContain(PRIVATE);
+		assertThat(problem.remedy())
+			.isEqualTo((kind == Kind.UNSUPPORTED) ? NodeProblem.unsupported("").remedy() : null);
 	}
 
 }

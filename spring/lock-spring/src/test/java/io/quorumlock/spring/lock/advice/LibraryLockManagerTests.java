@@ -3,22 +3,27 @@ package io.quorumlock.spring.lock.advice;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.aop.framework.ProxyFactory;
-
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.spring.method.call.ForwardingLease;
 import io.quorumlock.testing.InlineEngine;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.aop.framework.ProxyFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.spy;
 
 /**
  * Tests for annotated methods with the library's lock manager, where it differs from the
@@ -65,6 +70,16 @@ class LibraryLockManagerTests {
 		assertThat(this.locks.engine().monitor().leases()).hasSize(1);
 		work.complete("done");
 		assertThat(result).isCompletedWithValue("done");
+		assertThat(this.locks.engine().monitor().leases()).isEmpty();
+	}
+
+	@Test
+	void lockOfAFutureIsReleasedIfASpyOfTheManagerWrapsItsLease() throws InterruptedException {
+		QuorumLockManager spy = spy(this.locks);
+		willAnswer((call) -> new ForwardingLease((Lease) call.callRealMethod()) {
+		}).given(spy).acquire(any(LeaseRequest.class));
+		Documents spied = LockedProxies.of(spy, new Documents());
+		assertThat(spied.writeLater(() -> CompletableFuture.completedFuture("done")).join()).isEqualTo("done");
 		assertThat(this.locks.engine().monitor().leases()).isEmpty();
 	}
 
