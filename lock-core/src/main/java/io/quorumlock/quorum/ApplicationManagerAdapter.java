@@ -6,8 +6,6 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
@@ -16,6 +14,7 @@ import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.quorum.engine.LockManagerInternals;
 import io.quorumlock.status.NodeSyncStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Adapts a lock manager of the application, which has only the methods of

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockedAction;
@@ -16,6 +14,7 @@ import io.quorumlock.internal.StackSpaceCheck;
 import io.quorumlock.quorum.acquire.AcquisitionStrategy;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.time.Waits;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One call of {@link QuorumLockManager#execute}. It joins the leases that the caller

@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.internal.SharedLease;
@@ -16,6 +14,7 @@ import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.quorum.engine.LockManagerInternals;
 import io.quorumlock.quorum.legacy.LegacyKeyStrategy;
 import io.quorumlock.status.NodeSyncStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The internals of the library's lock manager. The manager does not implement the

@@ -10,8 +10,6 @@ import java.util.SplittableRandom;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -20,6 +18,7 @@ import io.quorumlock.quorum.engine.Production;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
+import org.junit.jupiter.api.Test;
 
 /**
  * Writes the traces of random histories of the engine into the directory

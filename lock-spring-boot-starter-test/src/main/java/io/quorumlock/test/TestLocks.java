@@ -12,9 +12,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
@@ -32,6 +29,8 @@ import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
 import io.quorumlock.template.LockTemplate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lets a test control the locks and roles of the application under test. For example, a

@@ -7,8 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.LeadershipState;
@@ -19,6 +17,7 @@ import io.quorumlock.election.term.StepDownPlan;
 import io.quorumlock.election.term.TermLifecycle;
 import io.quorumlock.election.term.TransitionHistory;
 import io.quorumlock.quorum.lease.CallerLease;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The campaign of this instance for one role. It announces the instance as a candidate,

@@ -6,16 +6,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.quorumlock.election.Candidate;
 import io.quorumlock.quorum.command.CommandKind;
 import io.quorumlock.quorum.command.CommandRouter;
 import io.quorumlock.quorum.command.Delivery;
 import io.quorumlock.quorum.command.MessageChannels;
 import io.quorumlock.quorum.engine.Coordination;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The channel in the store through which the instances of an application exchange

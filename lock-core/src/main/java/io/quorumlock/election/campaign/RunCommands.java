@@ -8,13 +8,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.term.TermLifecycle;
 import io.quorumlock.quorum.command.CommandKind;
 import io.quorumlock.quorum.command.Delivery;
 import io.quorumlock.quorum.engine.Coordination;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends and receives the commands with which an operator has a leader run one of its

@@ -3,8 +3,6 @@ package io.quorumlock.election.term;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.LossCause;
 import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.LeadershipAtRisk;
@@ -16,6 +14,7 @@ import io.quorumlock.election.LeadershipState;
 import io.quorumlock.election.RevokeCause;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.RoleLease;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One term of this instance as a leader, from the grant of the role's lease to the end of

@@ -3,13 +3,12 @@ package io.quorumlock.quorum.acquire;
 import java.time.Duration;
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.LockName;
 import io.quorumlock.NodeVote;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.status.HolderOrWaiter;
+import org.jspecify.annotations.Nullable;
 
 /** The outcome of an acquisition. */
 public sealed interface AcquireResult {

@@ -10,9 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
-
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.lease.LeaseGroups;
@@ -22,6 +19,8 @@ import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Entropy;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Starts acquisitions, gives them the parts that they share, and ends them when the

@@ -8,14 +8,13 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.node.LineCodec;
 import io.quorumlock.node.Mailbox;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends commands to other instances, and receives those that wait in the mailbox.

@@ -5,14 +5,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.lease.ClosedManagerFailure;
 import io.quorumlock.quorum.link.NodeResultCollector;
 import io.quorumlock.quorum.link.QuorumWait;
 import io.quorumlock.quorum.link.VotingNodes;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The channels in the store on which an instance sends messages to all instances. A

@@ -4,9 +4,8 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.reflect.Method;
 import java.util.Iterator;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.internal.LibraryRequest;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The place in the application's code that requests a lock. Most places are never shown,

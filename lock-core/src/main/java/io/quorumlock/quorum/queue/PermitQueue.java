@@ -8,8 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.LockName;
 import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -23,6 +21,7 @@ import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
 import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds permits for the callers of this instance that ask for a lock with several

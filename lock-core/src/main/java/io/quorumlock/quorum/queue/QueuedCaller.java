@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LeaseEvent.Reason;
@@ -15,6 +13,7 @@ import io.quorumlock.quorum.acquire.AcquisitionStrategy;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A caller that waits in the queue of a lock. The wait ends exactly once, with whatever

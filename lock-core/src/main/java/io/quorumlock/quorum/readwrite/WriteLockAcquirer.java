@@ -5,8 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.LockName;
 import io.quorumlock.internal.ReadWriteLockNames;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -18,6 +16,7 @@ import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gets and keeps the grants that the writers of this instance need. It takes three steps:

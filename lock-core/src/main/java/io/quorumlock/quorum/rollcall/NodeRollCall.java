@@ -2,8 +2,6 @@ package io.quorumlock.quorum.rollcall;
 
 import java.util.concurrent.TimeUnit;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.LineCodec;
 import io.quorumlock.node.MembershipRules;
@@ -17,6 +15,7 @@ import io.quorumlock.quorum.rollcall.legacy.ProtocolFlagDelay;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Moment;
 import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Sends this instance's heartbeats to one node, and acts on what its

@@ -2,11 +2,10 @@ package io.quorumlock.quorum.rollcall;
 
 import java.time.Duration;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.node.MembershipRules;
 import io.quorumlock.quorum.rollcall.legacy.ProtocolFlagDelay;
 import io.quorumlock.time.Moment;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An instance's times and decisions in the roll call. They are overridable methods of one

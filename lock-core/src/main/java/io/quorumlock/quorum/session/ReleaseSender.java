@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Releases grants and closes sessions on one node, and repeats such a request if it

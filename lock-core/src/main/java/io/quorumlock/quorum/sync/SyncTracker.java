@@ -10,13 +10,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.status.NodeSyncStatus;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps what this instance has heard of the nodes and of the other instances, and

@@ -3,9 +3,6 @@ package io.quorumlock.election.campaign;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-import org.assertj.core.util.introspection.FieldSupport;
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.Lease;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
@@ -18,6 +15,8 @@ import io.quorumlock.election.term.RoleSettings;
 import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.time.Ticker;
+import org.assertj.core.util.introspection.FieldSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes elections whose events are delivered on threads of the test's, and looks into

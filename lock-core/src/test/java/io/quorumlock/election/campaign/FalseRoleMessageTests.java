@@ -2,16 +2,15 @@ package io.quorumlock.election.campaign;
 
 import java.time.Duration;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.World;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -5,10 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import io.quorumlock.FencingToken;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.node.Answer;
@@ -21,6 +17,9 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

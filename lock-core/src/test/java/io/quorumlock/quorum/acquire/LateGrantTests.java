@@ -4,10 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.quorum.engine.Call;
@@ -18,6 +14,9 @@ import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;
 import io.quorumlock.time.Timers;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -3,8 +3,6 @@ package io.quorumlock.quorum.engine;
 import java.time.Duration;
 import java.util.List;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.AcquisitionStrategy;
@@ -12,6 +10,7 @@ import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.legacy.LegacyKeyStrategy;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
+import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

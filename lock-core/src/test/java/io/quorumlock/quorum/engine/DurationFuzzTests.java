@@ -5,9 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
@@ -25,6 +22,8 @@ import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testkit.Cases;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -4,14 +4,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import org.assertj.core.util.introspection.FieldSupport;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.Moment;
 import io.quorumlock.time.Ticker;
+import org.assertj.core.util.introspection.FieldSupport;
 
 /**
  * Looks into leases without touching them: asking a lease whether it is held may end it.

@@ -18,11 +18,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Test;
-import reactor.core.publisher.Mono;
-import reactor.core.scheduler.Schedulers;
-
 import io.quorumlock.Checkpoint;
 import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
@@ -47,6 +42,10 @@ import io.quorumlock.testkit.Await;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Ticker;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -2,10 +2,9 @@ package io.quorumlock.quorum.lease;
 
 import java.time.Duration;
 
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.testing.SteppedEngine;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

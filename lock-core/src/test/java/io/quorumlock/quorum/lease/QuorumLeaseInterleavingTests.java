@@ -4,9 +4,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.LossCause;
 import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.testing.Race;
@@ -14,6 +11,8 @@ import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testing.WatchedLease;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.link.LinkSettings;
 import io.quorumlock.quorum.link.NodeLink;
@@ -29,6 +27,7 @@ import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;
 import io.quorumlock.time.EngineThread;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -6,15 +6,14 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.testing.Race;
 import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

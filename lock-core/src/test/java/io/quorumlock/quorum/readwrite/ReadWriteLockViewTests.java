@@ -6,10 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LossCause;
@@ -27,6 +23,9 @@ import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
 import io.quorumlock.status.NodeOwnerReport;
 import io.quorumlock.status.NodeOwnerReport.State;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 
 import static io.quorumlock.quorum.readwrite.Tenants.MOMENT;
 import static io.quorumlock.quorum.readwrite.Tenants.READ;

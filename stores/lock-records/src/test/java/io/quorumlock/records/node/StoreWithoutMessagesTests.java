@@ -4,9 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.NodeVote;
@@ -21,6 +18,8 @@ import io.quorumlock.records.testing.MemoryRecords;
 import io.quorumlock.store.StoreLocks;
 import io.quorumlock.testing.MarkerContract;
 import io.quorumlock.testkit.Await;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

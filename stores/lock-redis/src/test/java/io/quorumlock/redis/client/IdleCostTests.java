@@ -6,8 +6,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.lettuce.core.RedisURI;
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
@@ -20,6 +18,7 @@ import io.quorumlock.simulation.SimulatedClock;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testkit.RedisServer;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

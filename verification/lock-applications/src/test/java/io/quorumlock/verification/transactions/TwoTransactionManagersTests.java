@@ -6,6 +6,13 @@ import java.util.UUID;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseLostException;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.quorum.engine.EngineAccess;
+import io.quorumlock.spring.autoconfigure.LockingApplication;
+import io.quorumlock.spring.fake.Warnings;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -14,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
@@ -25,14 +33,6 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
-
-import io.quorumlock.Lease;
-import io.quorumlock.LeaseLostException;
-import io.quorumlock.LeaseRequest;
-import io.quorumlock.annotation.DistributedLock;
-import io.quorumlock.quorum.engine.EngineAccess;
-import io.quorumlock.spring.autoconfigure.LockingApplication;
-import io.quorumlock.spring.fake.Warnings;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

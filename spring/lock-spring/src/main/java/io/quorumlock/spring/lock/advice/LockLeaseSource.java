@@ -3,8 +3,6 @@ package io.quorumlock.spring.lock.advice;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
@@ -24,6 +22,7 @@ import io.quorumlock.spring.method.call.CallStyle;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.observation.LockObservationContext;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link CallLeaseSource} for one call of a {@code @DistributedLock} method. It asks

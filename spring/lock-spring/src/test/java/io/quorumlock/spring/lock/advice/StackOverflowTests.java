@@ -1,8 +1,5 @@
 package io.quorumlock.spring.lock.advice;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.quorum.QuorumLockManager;
@@ -15,6 +12,8 @@ import io.quorumlock.testkit.ChildJvm;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.RealTime;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

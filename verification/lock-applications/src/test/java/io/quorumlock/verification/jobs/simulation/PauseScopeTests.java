@@ -3,12 +3,6 @@ package io.quorumlock.verification.jobs.simulation;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.scheduling.annotation.Scheduled;
-
 import io.quorumlock.LockScope;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
@@ -17,6 +11,12 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.stored.JobPause;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.annotation.Value;
+import org.springframework.scheduling.annotation.Scheduled;
 
 import static io.quorumlock.verification.jobs.simulation.Deployment.at;
 import static org.assertj.core.api.Assertions.assertThat;
