@@ -82,10 +82,10 @@ public final class ReentrantJoin {
 	 * Joins the leases that hold any key of a request.
 	 * @param held the leases of the caller, the outermost first
 	 * @param source the object that grants the lock
-	 * @param oneOf additional keys, of which the call needs any one; usually empty
+	 * @param legacyKeys additional keys, of which the call needs any one; usually empty
 	 */
 	public static ReentrantJoin ofKeys(List<SharedLease> held, Object source, LeaseRequest request,
-			List<String> oneOf) {
+			List<String> legacyKeys) {
 		if (held.isEmpty()) {
 			return NONE;
 		}
@@ -95,7 +95,7 @@ public final class ReentrantJoin {
 			return new ReentrantJoin(lock, List.of(), List.of(), obstacle);
 		}
 		ReentrantJoin whole = ofWhole(held, source, lock);
-		if (oneOf.isEmpty() && (whole != NONE || lock.keys().size() < 2)) {
+		if (legacyKeys.isEmpty() && (whole != NONE || lock.keys().size() < 2)) {
 			return whole;
 		}
 		List<SharedLease> candidates = candidates(held, source, request);
@@ -106,7 +106,7 @@ public final class ReentrantJoin {
 				missing.add(key);
 			}
 		}
-		String additional = joinOneOf(oneOf, candidates, joined);
+		String additional = joinOneOf(legacyKeys, candidates, joined);
 		if (joined.isEmpty()) {
 			return NONE;
 		}

@@ -12,8 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.election.CommandResult;
@@ -30,6 +28,7 @@ import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.engine.Coordination;
 import io.quorumlock.time.NonBlockingMarker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The {@link LeaderElection} that represents each role as a lease in the store. It
@@ -209,7 +208,7 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	 */
 	public CompletionStage<Boolean> hasLeader(String role) {
 		CompletableFuture<Boolean> result = new CompletableFuture<>();
-		this.engine.findHolder(LockName.ofRole(LockName.requireLegal("role", role)),
+		this.engine.queryAgreedOwner(LockName.ofRole(LockName.requireLegal("role", role)),
 				(report) -> result.complete(report.holder() != null));
 		return result;
 	}

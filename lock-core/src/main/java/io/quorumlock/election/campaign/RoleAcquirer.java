@@ -8,8 +8,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.election.GrantCause;
@@ -21,6 +19,7 @@ import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.engine.Coordination;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tries to acquire a role while this instance is a follower.
@@ -111,7 +110,7 @@ final class RoleAcquirer {
 	 */
 	boolean awaitsAdmission() {
 		Coordination engine = this.context.engine();
-		return engine.shortens(engine.settings().leaseTime(this.request));
+		return engine.isShortenedByRollCall(engine.settings().leaseTime(this.request));
 	}
 
 	/** Starts to ask regularly who leads, unless that has started already. */
@@ -232,13 +231,13 @@ final class RoleAcquirer {
 	 * That would keep the leader from regaining nodes that it has lost.
 	 */
 	void queryLeader() {
-		this.context.engine().findHolder(this.request.lock(), this::leaderReported);
+		this.context.engine().queryAgreedOwner(this.request.lock(), this::leaderReported);
 	}
 
 	/** Asks the store who leads, and completes when the answer has been noted. */
 	CompletionStage<Void> refreshLeader() {
 		CompletableFuture<Void> done = new CompletableFuture<>();
-		this.context.engine().findHolder(this.request.lock(), (report) -> {
+		this.context.engine().queryAgreedOwner(this.request.lock(), (report) -> {
 			this.leaders.saw(report);
 			done.complete(null);
 		});

@@ -31,9 +31,10 @@ import org.jspecify.annotations.Nullable;
  * callers cannot both win.
  * <p>
  * A node that is slow or down delays nobody as long as a quorum of the others grants the
- * lock. If the quorum needs a slow node, the call waits for that node until its wait time
- * is over, or for the store timeout if it has no wait time. If too few nodes can vote,
- * the attempt releases its grants, and the call tries again while it has time left.
+ * lock. If too few nodes vote without the slow ones, the call waits for these until its
+ * wait time is over, or for the store timeout if it has no wait time. If too few nodes
+ * can vote, the attempt releases its grants, and the call tries again while it has time
+ * left.
  * <p>
  * Only the engine thread uses this class.
  */
@@ -67,7 +68,10 @@ final class MajorityVote {
 	/** The highest token that each node has named, or 0. */
 	private final long[] highestTokens;
 
-	/** The nodes whose answers are overdue but still expected, as a bit set. */
+	/**
+	 * The nodes whose answers have missed the node timeout but are still expected, as a
+	 * bit set.
+	 */
 	private int overdue;
 
 	private boolean tooFarAhead;

@@ -58,10 +58,10 @@ public interface Coordination {
 	boolean isKnownInRollCall();
 
 	/** Returns whether the roll call would shorten a lease with this lease time. */
-	boolean shortens(Duration leaseTime);
+	boolean isShortenedByRollCall(Duration leaseTime);
 
-	/** See {@link LockMonitor#findHolder}. */
-	void findHolder(LockName lock, Consumer<OwnerReport> result);
+	/** See {@link LockMonitor#queryAgreedOwner}. */
+	void queryAgreedOwner(LockName lock, Consumer<OwnerReport> result);
 
 	/** See {@link LockMonitor#queryValue}. */
 	CompletableFuture<Optional<Checkpoint.Saved>> queryValue(LockName lock, String key);

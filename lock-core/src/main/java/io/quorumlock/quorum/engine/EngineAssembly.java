@@ -110,8 +110,8 @@ public class EngineAssembly {
 				messages::listen, entropy);
 		this.acquisitions = new AcquisitionRegistry(this.nodes, this.groups, settings, messages, this::nextLeaseNumber,
 				entropy);
-		this.queues = new LockQueues(this.acquisitions, this.thread, settings, createHandOverPolicy(), this::findHolder,
-				messages.check());
+		this.queues = new LockQueues(this.acquisitions, this.thread, settings, createHandOverPolicy(),
+				this::queryAgreedOwner, messages.check());
 		this.readWrite = new ReadWriteLocks(this.queues, createReadWriteRules(), entropy);
 		this.shutdown = new EngineShutdown(this.nodes, log, this.acquisitions, this.groups, this.rollCall);
 		this.sync = new StateSync(nodes, this.nodes, settings.namespace(), createSyncRules(), entropy);
@@ -153,8 +153,8 @@ public class EngineAssembly {
 		this.sync.connected(node);
 	}
 
-	private void findHolder(LockName lock, Consumer<OwnerReport> result) {
-		this.monitor.findHolder(lock, result);
+	private void queryAgreedOwner(LockName lock, Consumer<OwnerReport> result) {
+		this.monitor.queryAgreedOwner(lock, result);
 	}
 
 	private List<NodeLink> createLinks(List<? extends LeaseNode> connections) {

@@ -78,13 +78,13 @@ record EngineCoordination(LockEngine engine, EngineAssembly parts) implements Co
 	}
 
 	@Override
-	public boolean shortens(Duration leaseTime) {
+	public boolean isShortenedByRollCall(Duration leaseTime) {
 		return this.parts.rollCall.shortens(leaseTime);
 	}
 
 	@Override
-	public void findHolder(LockName lock, Consumer<OwnerReport> result) {
-		this.parts.monitor.findHolder(lock, result);
+	public void queryAgreedOwner(LockName lock, Consumer<OwnerReport> result) {
+		this.parts.monitor.queryAgreedOwner(lock, result);
 	}
 
 	@Override

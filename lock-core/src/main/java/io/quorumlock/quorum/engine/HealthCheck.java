@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.node.Answer;
@@ -15,6 +13,7 @@ import io.quorumlock.quorum.link.NodeResultCollector;
 import io.quorumlock.quorum.link.QuorumWait;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.quorum.sync.StateSync;
+import org.jspecify.annotations.Nullable;
 
 /** Checks whether each node answers and votes. It bypasses the circuit breakers. */
 final class HealthCheck {
@@ -44,7 +43,7 @@ final class HealthCheck {
 		for (int i = 0; i < this.nodes.size(); i++) {
 			int node = i;
 			this.nodes.link(i)
-				.probe(this.nodes.guard().statusQuery(), this.sync.recordQuery(node),
+				.probe(this.nodes.guard().statusQuery(), this.sync.queryForRecord(node),
 						wait.expect(node, (answer) -> poll.add(node, read(node, answer))));
 		}
 	}

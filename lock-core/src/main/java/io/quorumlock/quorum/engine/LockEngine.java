@@ -19,8 +19,8 @@ import io.quorumlock.time.Timers;
 /**
  * The entrance to the locking protocol, which it offers through callbacks that never
  * block. {@link QuorumLockManager} builds the blocking and asynchronous API on
- * {@link #acquire acquire} and {@link #close close}. Leader election and jobs use only
- * the {@link #coordination()}, and all queries are in the {@link #monitor()}.
+ * {@link #acquire acquire} and {@link #close close}. Leader election and jobs reach it
+ * through the {@link #coordination()}, and all queries are in the {@link #monitor()}.
  * <p>
  * An {@link EngineAssembly} creates the engine. The protocol runs on the engine thread,
  * which the {@link Timers} provide. Any thread may call a method of this class.
@@ -88,7 +88,7 @@ public final class LockEngine {
 		this.parts.shutdown.begin(timeout, caller);
 	}
 
-	/** Returns what leader election and jobs need of this engine. */
+	/** Returns what leader election and jobs need. The console uses its channels too. */
 	public Coordination coordination() {
 		return this.coordination;
 	}

@@ -9,8 +9,6 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.Checkpoint;
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
@@ -36,6 +34,7 @@ import io.quorumlock.status.NodeOwnerReport;
 import io.quorumlock.status.NodeStatistics;
 import io.quorumlock.status.NodeSyncStatus;
 import io.quorumlock.time.EngineThread;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the state of an engine's locks and nodes, and lets an operator take locks away
@@ -142,7 +141,7 @@ public final class LockMonitor {
 	 * @param result called once on the engine thread, as soon as a quorum names the same
 	 * holder, or when all nodes have answered or timed out
 	 */
-	public void findHolder(LockName lock, Consumer<OwnerReport> result) {
+	public void queryAgreedOwner(LockName lock, Consumer<OwnerReport> result) {
 		String name = this.settings.fullName(lock);
 		this.thread.run(() -> new OwnerQuery(this.nodes).start(name, result), ClosedManagerFailure::raise);
 	}

@@ -2,8 +2,6 @@ package io.quorumlock.quorum.session;
 
 import java.util.function.Consumer;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
@@ -12,6 +10,7 @@ import io.quorumlock.quorum.rollcall.RollCall;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Moment;
 import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Renews this instance's locks on one node, so that they do not expire while they are
@@ -41,17 +40,18 @@ import io.quorumlock.time.Ticker;
  * If the node no longer knows the session, its votes stop counting, and a lease that is
  * left with fewer votes than the quorum is lost at once. If the node has lost its data,
  * it grants nothing new during its <em>quarantine</em>, so its votes count until the
- * session's deadline. In both cases the watchdog opens a new session, under which the
- * leases ask for the node's vote again.
+ * session's deadline. In both cases the watchdog opens a new session if a lease needs
+ * one, under which the leases ask for the node's vote again.
  * <p>
  * A {@link Session} is first <em>opening</em> and has no deadline. It is
  * <em>confirmed</em> when the node has answered, and each confirmed renewal moves its
  * deadline. It <em>ends</em> when the node no longer knows it, when its opening fails,
  * when it is needed after its deadline, or when it is closed.
  * <p>
- * A quarantine ends early when all known instances have reported back, which is the
- * <em>roll call</em>. While this instance is a newcomer that the roll call does not know,
- * a confirmation counts only for a short time, and the session is renewed more often.
+ * A quarantine ends early when all instances that may hold locks have reported back to
+ * the node. The package {@code rollcall} explains this <em>roll call</em>. Until the
+ * other instances know of this instance, it is a <em>newcomer</em>, whose confirmations
+ * count only for a short time, so the session is renewed more often.
  * <p>
  * There is at most one current session. An ended session is never opened again, because
  * that could revive grants that this instance has given up. Its successor gets a new id.
@@ -207,8 +207,8 @@ final class Watchdog {
 		Moment before = session.deadline();
 		boolean isLater = before == null || deadline.nanos() - before.nanos() > 0;
 		if (isLater) {
-			// A request from before the admission stays short, even if it is answered
-			// afterwards
+			// A newcomer's request stays short, even if the answer comes after the
+			// instance has become known
 			session.setShortened(deadline.nanos() != full.nanos()
 					&& deadline.nanos() - asked.at().nanos() <= this.rollCall.shortNanos());
 		}

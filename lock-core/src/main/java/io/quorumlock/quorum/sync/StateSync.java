@@ -6,8 +6,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-import org.jspecify.annotations.Nullable;
-
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.SyncOperation;
@@ -18,6 +16,7 @@ import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.status.NodeSyncStatus;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Timers;
+import org.jspecify.annotations.Nullable;
 
 /**
  * This instance's part in keeping the nodes of a Redis quorum in sync.
@@ -131,7 +130,7 @@ public final class StateSync {
 	 * Returns the request with which a health check reads a node's record too, or
 	 * {@code null} unless the store is a Redis quorum.
 	 */
-	public @Nullable NodeRequest recordQuery(int node) {
+	public @Nullable NodeRequest queryForRecord(int node) {
 		return this.applies
 				? new NodeRequest(new SyncOperation.ReadRecord(this.namespace), (answer) -> read(node, answer)) : null;
 	}

@@ -4,8 +4,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.LockName;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
@@ -20,6 +18,7 @@ import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
 import io.quorumlock.status.HolderOrWaiter;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -76,7 +75,7 @@ class OwnerQueryTests {
 		this.cluster.host(0).crash();
 		this.cluster.host(1).stop();
 		Client client = this.cluster.client();
-		client.manager().engine().monitor().findHolder(ORDER, this.reports::add);
+		client.manager().engine().monitor().queryAgreedOwner(ORDER, this.reports::add);
 		this.cluster.pass(QuorumSettings.DEFAULT_STORE_TIMEOUT.minusMillis(50));
 		assertThat(this.reports).isEmpty();
 		this.cluster.pass(Duration.ofMillis(50));
@@ -122,8 +121,8 @@ class OwnerQueryTests {
 	@Test
 	void lockWithSeveralKeysIsRefused() {
 		LockEngine engine = this.cluster.client().manager().engine();
-		assertThatIllegalArgumentException()
-			.isThrownBy(() -> engine.monitor().findHolder(LockName.of("orders", List.of("1", "2")), this.reports::add));
+		assertThatIllegalArgumentException().isThrownBy(
+				() -> engine.monitor().queryAgreedOwner(LockName.of("orders", List.of("1", "2")), this.reports::add));
 	}
 
 	@Test
@@ -140,7 +139,7 @@ class OwnerQueryTests {
 	}
 
 	private OwnerReport queryOwner(Client client) {
-		client.manager().engine().monitor().findHolder(ORDER, this.reports::add);
+		client.manager().engine().monitor().queryAgreedOwner(ORDER, this.reports::add);
 		this.cluster.pass(ROUND_TRIP);
 		assertThat(this.reports).hasSize(1);
 		return this.reports.get(0);

@@ -17,8 +17,8 @@ public final class RecordStoreException extends RuntimeException {
 
 	/**
 	 * Creates an exception.
-	 * @param reason the problem and its remedy, as a phrase without secrets. It appears
-	 * in the log, in the health details and in the failure analysis
+	 * @param reason the problem and what to change, as a phrase without secrets. It
+	 * appears in the log, in the health details and in the failure analysis
 	 * @param cause the failure of the driver. Only its type and stack trace are logged
 	 */
 	public RecordStoreException(NodeProblem.Kind kind, String reason, @Nullable Throwable cause) {

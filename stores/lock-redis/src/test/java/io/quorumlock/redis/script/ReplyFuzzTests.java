@@ -10,9 +10,6 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
-
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.QuarantineCause;
@@ -41,6 +38,8 @@ import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Weather;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testkit.Cases;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -214,7 +213,7 @@ class ReplyFuzzTests {
 		Duration wait = Duration.ofMillis(this.random.nextInt(100));
 		engine.acquire(LeaseRequest.of("orders"), wait, results::add);
 		engine.monitor().probe(health::add);
-		engine.monitor().findHolder(LockName.of("orders"), sightings::add);
+		engine.monitor().queryAgreedOwner(LockName.of("orders"), sightings::add);
 		world.runFor(Duration.ofSeconds(2).toNanos());
 		assertThat(health).hasSize(1);
 		assertThat(sightings).hasSize(1);

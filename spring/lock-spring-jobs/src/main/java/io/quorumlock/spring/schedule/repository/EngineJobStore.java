@@ -90,7 +90,7 @@ record EngineJobStore(Coordination engine) implements JobStore {
 			return CompletableFuture.completedFuture(Optional.empty());
 		}
 		CompletableFuture<OwnerReport> owner = new CompletableFuture<>();
-		this.engine.findHolder(lock, owner::complete);
+		this.engine.queryAgreedOwner(lock, owner::complete);
 		return owner.thenApply((report) -> Optional.of(report).filter(OwnerReport::quorum));
 	}
 

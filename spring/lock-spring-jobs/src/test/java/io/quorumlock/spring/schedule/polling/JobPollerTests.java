@@ -12,13 +12,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.springframework.beans.factory.support.DefaultListableBeanFactory;
-import org.springframework.util.ReflectionUtils;
-
 import io.quorumlock.Checkpoint;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
@@ -39,6 +32,13 @@ import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Timers;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.answerVoid;
@@ -146,7 +146,7 @@ class JobPollerTests {
 			Consumer<OwnerReport> answer = call.getArgument(1);
 			answer.accept(new OwnerReport(new HolderOrWaiter(holder, 1), Duration.ofSeconds(1), 1, true, null));
 			return null;
-		}).given(this.engine).findHolder(any(), any());
+		}).given(this.engine).queryAgreedOwner(any(), any());
 		return this.registry.addFromCode(JOB, LOCK).readStatus().join().state() == JobStatus.State.RUNNING;
 	}
 
@@ -156,7 +156,8 @@ class JobPollerTests {
 		EngineThread thread = this.engine.thread();
 		willAnswer(answerVoid((Runnable task, Runnable otherwise) -> task.run())).given(thread).run(any(), any());
 		willAnswer(answerVoid((LockName lock, Consumer<OwnerReport> answer) -> answer
-			.accept(new OwnerReport(null, Duration.ZERO, 0, false, null)))).given(this.engine).findHolder(any(), any());
+			.accept(new OwnerReport(null, Duration.ZERO, 0, false, null)))).given(this.engine)
+			.queryAgreedOwner(any(), any());
 		willAnswer((call) -> savedValues.apply(call.getArgument(1))).given(this.engine).queryValue(any(), any());
 	}
 

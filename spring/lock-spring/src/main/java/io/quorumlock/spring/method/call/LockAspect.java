@@ -41,16 +41,16 @@ import org.springframework.util.function.SingletonSupplier;
  * <p>
  * A call takes these steps:
  * <ol>
- * <li>If a {@code @DistributedLock} method has a plain result and no cache operation
- * other than {@code @Cacheable}, the cache is asked first. If it has a value, the call
- * returns that value and takes no lock.
+ * <li>If a {@code @DistributedLock} method returns neither a future nor a publisher, and
+ * has no cache operation other than {@code @Cacheable}, the cache is asked first. If it
+ * has a value, the call returns that value and takes no lock.
  * <li>The {@link AnnotationReader} turns the annotation into a definition, once per
  * method and target class. If the annotation is invalid, the call fails.
  * <li>The {@link LeaseSourceResolver} decides <em>what</em> the call acquires, and
  * returns that as a {@link CallLeaseSource}. For {@code @DistributedLock}, it evaluates
  * the key, and the source asks the lock manager. For {@code @LeaderOnly}, the source asks
- * the election whether this instance leads. Without a source, as for an illegal key in
- * observe mode, the method runs as if it had no annotation.
+ * the election whether this instance leads. Without a source, as for an illegal key with
+ * {@code lock.mode: observe}, the method runs as if it had no annotation.
  * <li>{@link BlockingCall} acquires the lease from the source, runs the method, checks
  * that the lease was not lost, and releases it. If a transaction of the caller keeps the
  * lock, it is released when that transaction completes. If the method returns a
