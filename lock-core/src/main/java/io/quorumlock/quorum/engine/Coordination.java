@@ -54,7 +54,7 @@ public interface Coordination {
 	 */
 	Runnable acquireRole(LeaseRequest request, Duration wait, long above, Consumer<AcquireResult> result);
 
-	/** Returns whether the roll call knows this instance, which is no newcomer then. */
+	/** Returns whether the roll call knows this instance. If not, it is a newcomer. */
 	boolean isKnownInRollCall();
 
 	/** Returns whether the roll call would shorten a lease with this lease time. */

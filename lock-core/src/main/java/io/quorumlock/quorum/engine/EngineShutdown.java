@@ -1,7 +1,6 @@
 package io.quorumlock.quorum.engine;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -80,7 +79,8 @@ final class EngineShutdown {
 	}
 
 	private void awaitHolders(Thread caller) {
-		CompletableFuture<?>[] held = leases().stream()
+		CompletableFuture<?>[] held = this.groups.callerLeases()
+			.stream()
 			.filter((callerLease) -> mayBeGivenBack(callerLease.expectedFrom(), caller))
 			.map(CallerLease::released)
 			.toArray(CompletableFuture<?>[]::new);
@@ -102,7 +102,7 @@ final class EngineShutdown {
 			return;
 		}
 		this.over = true;
-		for (CallerLease callerLease : leases()) {
+		for (CallerLease callerLease : this.groups.callerLeases()) {
 			if (callerLease.isHeld() && !callerLease.isOfRole()) {
 				this.log.heldAtShutdown(callerLease);
 			}
@@ -113,10 +113,6 @@ final class EngineShutdown {
 			.thenCompose((tried) -> CompletableFuture.allOf(this.rollCall.leave(this.groups.keepsLocks()),
 					this.servers.leave(this.groups.keepsLocks()), this.groups.close()))
 			.thenRun(() -> this.done.complete(null));
-	}
-
-	private List<CallerLease> leases() {
-		return this.groups.leases().flatMap((lease) -> lease.callers().stream()).toList();
 	}
 
 }

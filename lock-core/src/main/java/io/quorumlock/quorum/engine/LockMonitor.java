@@ -97,7 +97,7 @@ public final class LockMonitor {
 	 * @return the leases, in no particular order
 	 */
 	public List<CallerLease> leases() {
-		return this.groups.leases().flatMap((lease) -> lease.callers().stream()).toList();
+		return this.groups.callerLeases();
 	}
 
 	/**

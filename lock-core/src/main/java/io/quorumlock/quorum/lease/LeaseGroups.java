@@ -47,6 +47,11 @@ public final class LeaseGroups implements InstanceHoldings {
 		return all().flatMap(LeaseGroup::leases);
 	}
 
+	/** Returns the {@link #leases()} as their callers hold them. */
+	public List<CallerLease> callerLeases() {
+		return leases().flatMap((lease) -> lease.callers().stream()).toList();
+	}
+
 	@Override
 	public void renew(int node) {
 		all().forEach((group) -> group.sessions().renew(node));
