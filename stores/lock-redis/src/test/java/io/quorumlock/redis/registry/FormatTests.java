@@ -49,7 +49,7 @@ class FormatTests {
 	@Test
 	void todaysScriptSpeaksTheRecordedFormat() throws IOException {
 		Path file = Path.of("src/test/resources/io/quorumlock/redis/script", FILE);
-		String dialogue = dialogue(LeaseScript.SOURCE);
+		String dialogue = dialogue(withoutSweepsByChance(LeaseScript.SOURCE));
 		if (Boolean.getBoolean(RECORD)) {
 			Files.createDirectories(file.getParent());
 			Files.writeString(file, dialogue);
@@ -60,6 +60,17 @@ class FormatTests {
 	@Test
 	void keyNamesTheFormat() {
 		assertThat(LeaseScript.KEY).isEqualTo("lock:{0}:v" + LeaseScript.FORMAT);
+	}
+
+	/**
+	 * The server's clock lets about one new name in 61 start a sweep, which would remove
+	 * a free name some steps earlier than the record has it. The sweeps of sessions
+	 * remain.
+	 */
+	private static String withoutSweepsByChance(String script) {
+		String chance = "local names_per_sweep = 61";
+		assertThat(script).containsOnlyOnce(chance);
+		return script.replace(chance, "local names_per_sweep = 2 ^ 60");
 	}
 
 	private String dialogue(String script) {
