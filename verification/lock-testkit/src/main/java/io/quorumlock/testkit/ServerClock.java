@@ -46,7 +46,7 @@ public final class ServerClock {
 
 	/**
 	 * A clock that is ahead.
-	 * @param duration by how much
+	 * @param duration by how much, or a negative time for a clock that is behind
 	 * @return the clock
 	 */
 	public static ServerClock ahead(Duration duration) {
@@ -64,7 +64,8 @@ public final class ServerClock {
 	public void set(Duration ahead) {
 		try {
 			// The server must never read a file that is half written
-			Path next = Files.writeString(Path.of(this.offset + ".next"), "+" + ahead.toSeconds());
+			Path next = Files.writeString(Path.of(this.offset + ".next"),
+					(ahead.isNegative() ? "" : "+") + ahead.toSeconds());
 			Files.move(next, this.offset, StandardCopyOption.ATOMIC_MOVE);
 		}
 		catch (IOException ex) {
@@ -87,10 +88,18 @@ public final class ServerClock {
 
 	/** Lets MongoDB read this clock, and keeps its process ID. Needs a C compiler. */
 	List<String> inMongoDb(List<String> command) {
+		List<String> result = new ArrayList<>(wrapper());
+		result.addAll(command);
+		return result;
+	}
+
+	/**
+	 * Returns a command for {@link ChildJvm.Builder#wrappedIn} that lets a JVM read this
+	 * clock. {@link System#nanoTime()} stays as it is. Needs a C compiler.
+	 */
+	public List<String> wrapper() {
 		try {
-			List<String> result = new ArrayList<>(List.of("env", "LD_PRELOAD=" + build("clock-with-waits.c")));
-			result.addAll(command);
-			return result;
+			return List.of("env", "LD_PRELOAD=" + build("clock-with-waits.c"));
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);

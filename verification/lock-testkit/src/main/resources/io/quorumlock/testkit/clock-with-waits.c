@@ -1,6 +1,6 @@
 /*
- * A wall clock for MongoDB that is ahead by the seconds in a file. With libfaketime, MongoDB hangs at its start. Unlike
- * clock.c, this clock also converts the deadlines of timed waits, which would otherwise last too long by the offset.
+ * A wall clock for MongoDB or a JVM that is ahead by the seconds in a file. With libfaketime, MongoDB hangs at its start.
+ * Unlike clock.c, this clock also converts the deadlines of timed waits, which would otherwise last too long by the offset.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
