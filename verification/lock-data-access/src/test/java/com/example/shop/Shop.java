@@ -208,7 +208,7 @@ public final class Shop implements AutoCloseable {
 	 * Returns the warnings of the last run that the refresh has changed an entity. They
 	 * are no part of the outcome, because they do not excuse a lost update.
 	 */
-	List<String> changeWarnings() {
+	public List<String> changeWarnings() {
 		return this.changeWarnings;
 	}
 

@@ -156,6 +156,12 @@ class GeneratedProgramTests {
 		checkSeed(Setting.SHARED, Generator::quiet, 1798853947047L);
 	}
 
+	/** The refresh loads the child's new parent, from which the method moves it on. */
+	@Test
+	void refreshThatChangesTheOrderOfEntitiesIsWarnedOf() {
+		checkSeed(Setting.SHARED, Generator::race, 1798943770263L);
+	}
+
 	private void checkSeed(Setting setting, BiFunction<Site, Long, Program> generator, long seed) {
 		try (Site site = Site.start(setting)) {
 			Verdict verdict = Verdict.of(generator.apply(site, seed));

@@ -39,6 +39,14 @@ final class Run {
 	/** The first collection or mutable value that the program has got from each slot. */
 	private final Map<Slot, Object> kept = new HashMap<>();
 
+	/**
+	 * The entities that were loaded when the last locked method began, in their order.
+	 */
+	private List<Variable> loadedAtLock = List.of();
+
+	/** The entities to load after the other holder, instead of the former ones. */
+	private List<Variable> toLoadAfresh;
+
 	private boolean beforeOtherHolder;
 
 	private int commits;
@@ -70,6 +78,15 @@ final class Run {
 		return toEnd();
 	}
 
+	/**
+	 * Runs a race whose fresh persistence context has the entities that the refresh has
+	 * left in another run, in the same order.
+	 */
+	Outcome withEntitiesOf(Run locked) {
+		this.toLoadAfresh = locked.loadedAtLock;
+		return toEnd();
+	}
+
 	void execute(List<Step> steps) {
 		steps.forEach((step) -> step.action().accept(this, step.body()));
 	}
@@ -86,7 +103,12 @@ final class Run {
 	}
 
 	void callLocked(Call call, List<Long> keys, Runnable work) {
-		invoke(call, work, (method) -> this.shop.callLocked(call, keys, method));
+		invoke(call, () -> {
+			if (this.program.race() && TransactionSynchronizationManager.hasResource(this.shop.factory())) {
+				this.loadedAtLock = loaded();
+			}
+			work.run();
+		}, (method) -> this.shop.callLocked(call, keys, method));
 	}
 
 	private void invoke(Call call, Runnable work, Consumer<Runnable> caller) {
@@ -134,14 +156,18 @@ final class Run {
 	 * order.
 	 */
 	private void loadAfresh() {
+		List<Variable> loaded = (this.toLoadAfresh != null) ? this.toLoadAfresh : loaded();
+		this.entities.clear();
+		loaded.forEach((each) -> this.entities.find(each.type(), each.id()));
+	}
+
+	private List<Variable> loaded() {
 		var entries = this.entities.unwrap(SessionImplementor.class)
 			.getPersistenceContext()
 			.reentrantSafeEntityEntries();
-		List<Variable> loaded = Stream.of(entries)
+		return Stream.of(entries)
 			.map((each) -> new Variable(each.getKey().getClass(), (Long) each.getValue().getId()))
 			.toList();
-		this.entities.clear();
-		loaded.forEach((each) -> this.entities.find(each.type(), each.id()));
 	}
 
 	/**

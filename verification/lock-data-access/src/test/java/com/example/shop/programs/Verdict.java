@@ -65,7 +65,8 @@ record Verdict(Program program, List<String> faults, boolean completed) {
 			boolean mayWarn = mayWarn(program, actual, prices);
 			boolean mayDiffer = program.race()
 					? (actual.isRefused() || (mayWarn && warnings.stream().anyMatch(Verdict::excusesDifference))
-							|| differsThroughOwnWork(program, differences))
+							|| differsThroughOwnWork(program, differences)
+							|| differsThroughWarnedOrder(program, differences))
 					: (prices.allowDifference() || isRefusedAfterReplica(program));
 			faults.addAll(mayDiffer ? List.of() : differences);
 			faults.addAll(mayWarn ? List.of() : warnings.stream().filter((each) -> !prices.allow(each)).toList());
@@ -147,6 +148,22 @@ record Verdict(Program program, List<String> faults, boolean completed) {
 			return !kept.rows().equals(fresh.rows());
 		}
 		return !kept.differencesFrom(fresh).isEmpty();
+	}
+
+	/**
+	 * Returns whether the refresh has warned of a change, and the order of the entities
+	 * alone explains the other rows. The refresh loads the new target of a reference
+	 * earlier than a fresh persistence context does. That order decides whether Hibernate
+	 * deletes a child that moves between two collections with orphan removal.
+	 */
+	private static boolean differsThroughWarnedOrder(Program race, List<String> differences) {
+		if (differences.size() != 1 || !differences.get(0).startsWith("rows:")) {
+			return false;
+		}
+		Run locked = new Run(race, true, Prices.ignored());
+		Outcome actual = locked.toEnd();
+		return !race.site().shop().changeWarnings().isEmpty()
+				&& actual.differencesFrom(new Run(race, false, Prices.ignored()).withEntitiesOf(locked)).isEmpty();
 	}
 
 	boolean isFaulty() {
