@@ -137,7 +137,11 @@ public record JobTiming(JobDefinition job, RunKind kind, JobView view, @Nullable
 		if (repeat != null) {
 			return repeat;
 		}
-		Instant due = this.kind.scheduledTime(this.now, this.view, this.now);
+		// On a clock that is behind, this run must not make the time of the last run due
+		// again. A rate or a delay counts from ages, which do not depend on that clock
+		Instant due = this.job.schedules().stream().allMatch(Schedule::isRelative)
+				? this.kind.scheduledTime(this.now, this.view, this.now)
+				: RunKind.afterLastRun(this.now, this.view, this.now);
 		return new DueRun(run(due, missedBefore(due)), false, catchesUp() ? null : firstSkipped());
 	}
 

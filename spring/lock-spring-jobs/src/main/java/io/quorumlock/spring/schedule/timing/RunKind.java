@@ -109,11 +109,7 @@ public enum RunKind {
 		Instant scheduledTime(Instant due, JobView view, Instant now) {
 			// Items do not run for a round that is older than their last run, so the time
 			// must follow that of the last round even if this instance's clock is behind
-			SavedRun.Last last = view.last();
-			if (last == null || last.run().dueAt().isAfter(now.plus(SavedRun.LARGEST_SKEW))) {
-				return due;
-			}
-			return Collections.max(List.of(due, last.run().dueAt().plusMillis(1)));
+			return afterLastRun(due, view, now);
 		}
 
 	};
@@ -150,5 +146,17 @@ public enum RunKind {
 
 	/** Returns the scheduled time of a run that is due at the given time. */
 	abstract Instant scheduledTime(Instant due, JobView view, Instant now);
+
+	/**
+	 * Moves a time behind the scheduled time of the last run, unless that run comes from
+	 * a clock that is far ahead.
+	 */
+	static Instant afterLastRun(Instant due, JobView view, Instant now) {
+		SavedRun.Last last = view.last();
+		if (last == null || last.run().dueAt().isAfter(now.plus(SavedRun.LARGEST_SKEW))) {
+			return due;
+		}
+		return Collections.max(List.of(due, last.run().dueAt().plusMillis(1)));
+	}
 
 }

@@ -48,6 +48,18 @@ class OperatorTests extends AbstractScenarioTests {
 	}
 
 	@Test
+	void runByHandOnAClockThatIsBehindDoesNotMakeTheLastTimeDueAgain() {
+		this.deployment.runTo("08:01");
+		this.deployment.start(Reports.class);
+		Instance behind = this.deployment.start(Reports.class);
+		behind.process().setClockAhead(seconds(-30));
+		this.deployment.runTo("08:10:10");
+		behind.run(() -> behind.jobs().run("report"));
+		this.deployment.runTo("08:12");
+		assertThat(this.deployment.dueTimes("report")).containsExactly(at("08:10"), at("08:10:00.001"));
+	}
+
+	@Test
 	void pauseEndsByItself() {
 		Instance instance = this.deployment.start(Reports.class);
 		instance.run(() -> instance.jobs().pause("report", at("08:15")));
