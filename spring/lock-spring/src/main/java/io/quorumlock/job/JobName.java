@@ -19,10 +19,10 @@ import java.lang.annotation.Target;
  * deploy it before you rename the class. To do both in one deployment, use the former
  * class and method as the name, as in
  * {@code @JobName("com.example.Catalog.refresh")}.</li>
- * <li>If you rename a job and change its schedule in the same deployment, a job without
- * this annotation keeps its pause, but loses its last run and its history. The same
- * happens if you rename the job while its cron expression is disabled, and later enable
- * it with another expression than before.</li>
+ * <li>If a rolling update renames a job and also changes its schedule, the old and the
+ * new instances count as two jobs while they run side by side. Without this annotation,
+ * both may run at a time that is in both schedules, and the new job may lack the
+ * history.</li>
  * </ul>
  * <p>
  * On a scheduled method without a lock, the annotation also declares that the method

@@ -20,8 +20,8 @@ import io.quorumlock.spring.schedule.timing.JobTiming;
  * Copies the saved state of a job to the places that lack it, without waiting for the
  * job's next run, which may be a year away. There are three such cases:
  * <ul>
- * <li>A run that was saved under only one of the job's keys is copied to the other key,
- * so that the next deployment can rename the class or change the schedule.</li>
+ * <li>A run that was saved under only some of the job's keys is copied to the others, so
+ * that the next deployment can rename the class or change the schedule.</li>
  * <li>In a quorum, a saved value may be missing on some nodes. Reading it as the lock's
  * holder copies it to those nodes, so that the servers can be replaced one by one.</li>
  * <li>The values of a dynamic job expire. They are saved again at an interval, so that

@@ -3,13 +3,10 @@ package io.quorumlock.spring.schedule.repository;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
@@ -19,8 +16,6 @@ import io.quorumlock.spring.schedule.stored.ItemRecord;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.PauseScope;
 import io.quorumlock.spring.schedule.stored.RoundProgress;
-import io.quorumlock.spring.schedule.stored.RunHistory;
-import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.DynamicJobName;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.time.Futures;
@@ -52,6 +47,9 @@ public final class JobStateRepository {
 
 	private volatile JobKeys keys;
 
+	/** When this instance began to use the keys, by the monotonic clock. */
+	private volatile long keysSince;
+
 	/** Whether the schedule was last seen so old that all values have to be renewed. */
 	private volatile boolean aged;
 
@@ -61,6 +59,7 @@ public final class JobStateRepository {
 		this.time = time;
 		this.retention = JobRetention.OF_METHOD;
 		this.keys = JobKeys.of(job, null);
+		this.keysSince = time.nanos();
 		LockName known = lock.lock();
 		String name = (lock.name() == null && known != null) ? known.name() : lock.name();
 		this.pauses = new JobPauses(this, job.name(), PauseScope.of((name != null) ? name : job.explicitName()));
@@ -71,6 +70,7 @@ public final class JobStateRepository {
 		this.time = time;
 		this.retention = JobRetention.OF_DYNAMIC_JOB;
 		this.keys = JobKeys.of(job);
+		this.keysSince = time.nanos();
 		this.pauses = new JobPauses(this, job.name(), PauseScope.of(null));
 	}
 
@@ -86,7 +86,11 @@ public final class JobStateRepository {
 	public synchronized void identifyBy(@Nullable String lockName) {
 		if (this.job != null) {
 			this.lockName = lockName;
-			this.keys = JobKeys.of(this.job, lockName);
+			JobKeys changed = JobKeys.of(this.job, lockName);
+			if (!changed.equals(this.keys)) {
+				this.keysSince = this.time.nanos();
+				this.keys = changed;
+			}
 		}
 	}
 
@@ -108,6 +112,10 @@ public final class JobStateRepository {
 		return this.keys;
 	}
 
+	private Duration keysAge() {
+		return Duration.ofNanos(this.time.nanos() - this.keysSince);
+	}
+
 	JobRetention retention() {
 		return this.retention;
 	}
@@ -122,7 +130,7 @@ public final class JobStateRepository {
 
 	/** Opens the runs for the holder of the job's lock or role. */
 	public RunRepository under(Lease lease) {
-		return new RunRepository(store(), this.keys, this.retention, (key) -> lease);
+		return new RunRepository(store(), this.keys, keysAge(), this.retention, (key) -> lease);
 	}
 
 	/**
@@ -131,7 +139,7 @@ public final class JobStateRepository {
 	public <T> CompletableFuture<T> underControlLocks(Function<RunRepository, CompletableFuture<T>> work) {
 		JobKeys where = this.keys;
 		return store().locked(where.control(),
-				(leases) -> work.apply(new RunRepository(store(), where, this.retention, leases)));
+				(leases) -> work.apply(new RunRepository(store(), where, keysAge(), this.retention, leases)));
 	}
 
 	/** Queries the runs that are saved with the job's lock or role. */
@@ -145,14 +153,8 @@ public final class JobStateRepository {
 	}
 
 	private CompletableFuture<Sighting> query(Function<String, LockName> locks) {
-		List<String> runs = this.keys.runs();
-		Map<String, Checkpoint.Saved> savedValues = new ConcurrentHashMap<>();
-		return LatestValueSelector
-			.read(runs, (key, valueKey) -> store().query(locks.apply(key), valueKey).thenApply((saved) -> {
-				saved.ifPresent((found) -> savedValues.put(valueKey, found));
-				return saved;
-			}))
-			.thenApply((view) -> Sighting.of(view, runs, savedValues));
+		return StoredRuns.read(this.keys, keysAge(), (key, valueKey) -> store().query(locks.apply(key), valueKey))
+			.thenApply((stored) -> new Sighting(stored.view(), stored.isUncopied(), stored.historyAge()));
 	}
 
 	public CompletableFuture<Optional<RoundProgress>> queryProgress() {
@@ -231,23 +233,6 @@ public final class JobStateRepository {
 	 * no history
 	 */
 	public record Sighting(JobView view, boolean isUncopied, @Nullable Duration historyAge) {
-
-		private static Sighting of(JobView view, List<String> keys, Map<String, Checkpoint.Saved> savedValues) {
-
-			SavedRun.Last last = view.last();
-			Duration historyAge = keys.stream()
-				.flatMap((key) -> Stream.ofNullable(savedValues.get(RunHistory.key(key))))
-				.map(Checkpoint.Saved::age)
-				.min(Duration::compareTo)
-				.orElse(null);
-			return new Sighting(view,
-					last != null && keys.stream()
-						.anyMatch((key) -> !Optional.ofNullable(savedValues.get(key))
-							.map(Checkpoint.Saved::text)
-							.equals(Optional.of(last.run().text()))),
-					historyAge);
-		}
-
 	}
 
 }

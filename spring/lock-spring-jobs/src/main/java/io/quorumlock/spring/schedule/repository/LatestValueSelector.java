@@ -4,18 +4,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalInt;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.node.StoredFormat;
-import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.RunHistory;
 import io.quorumlock.spring.schedule.stored.SavedRun;
-import io.quorumlock.spring.time.Futures;
 
 /**
  * Chooses among the values that are saved under the different {@link JobKeys} of a job.
@@ -29,23 +23,6 @@ final class LatestValueSelector {
 	private static final Duration SAME_AGE = Duration.ofSeconds(1);
 
 	private LatestValueSelector() {
-	}
-
-	/**
-	 * Reads the last run and the history under all keys at once.
-	 * @param reader reads a value, given the job's key and the key of the value
-	 */
-	static CompletableFuture<JobView> read(List<String> keys,
-			BiFunction<String, String, CompletionStage<Optional<Checkpoint.Saved>>> reader) {
-		return Futures.all(keys, (key) -> reader.apply(key, key))
-			.thenCombine(Futures.all(keys, (key) -> reader.apply(key, RunHistory.key(key))), LatestValueSelector::of);
-	}
-
-	private static JobView of(List<Optional<Checkpoint.Saved>> runs, List<Optional<Checkpoint.Saved>> histories) {
-		Optional<Checkpoint.Saved> run = latestRun(runs);
-		OptionalInt newer = StoredFormat.newerThan(SavedRun.FORMAT, run.map(Checkpoint.Saved::text).orElse(""));
-		return new JobView(newer.isPresent() ? null : run.map(SavedRun.Last::of).orElse(null),
-				RunHistory.of(latestHistory(histories)), newer);
 	}
 
 	/**

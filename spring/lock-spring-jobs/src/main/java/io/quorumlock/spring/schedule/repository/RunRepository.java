@@ -1,9 +1,10 @@
 package io.quorumlock.spring.schedule.repository;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -29,14 +30,19 @@ public final class RunRepository {
 
 	private final JobKeys keys;
 
+	/** For how long this instance has used the keys. */
+	private final Duration keysAge;
+
 	private final JobRetention retention;
 
 	/** Returns the lease with which the values of a key are saved. */
 	private final Function<String, Lease> leases;
 
-	RunRepository(JobStore store, JobKeys keys, JobRetention retention, Function<String, Lease> leases) {
+	RunRepository(JobStore store, JobKeys keys, Duration keysAge, JobRetention retention,
+			Function<String, Lease> leases) {
 		this.store = store;
 		this.keys = keys;
+		this.keysAge = keysAge;
 		this.retention = retention;
 		this.leases = leases;
 	}
@@ -51,7 +57,11 @@ public final class RunRepository {
 	}
 
 	public CompletableFuture<JobView> read() {
-		return LatestValueSelector.read(this.keys.runs(),
+		return readAll().thenApply(StoredRuns::view);
+	}
+
+	private CompletableFuture<StoredRuns> readAll() {
+		return StoredRuns.read(this.keys, this.keysAge,
 				(key, valueKey) -> this.leases.apply(key).checkpoint(valueKey).readAsync());
 	}
 
@@ -67,7 +77,7 @@ public final class RunRepository {
 	}
 
 	public CompletableFuture<?> save(SavedRun run) {
-		return Futures.all(this.keys.runs(),
+		return Futures.all(this.keys.allOfRuns(),
 				(key) -> this.leases.apply(key).checkpoint(key).saveAsync(run.text(), this.retention.ofRuns()));
 	}
 
@@ -77,7 +87,7 @@ public final class RunRepository {
 	 */
 	public CompletableFuture<?> save(RunHistory history) {
 		String text = history.text();
-		return Futures.all(history.isOfNewerVersion() ? List.<String>of() : this.keys.runs(),
+		return Futures.all(history.isOfNewerVersion() ? List.<String>of() : this.keys.allOfRuns(),
 				(key) -> this.leases.apply(key)
 					.checkpoint(RunHistory.key(key))
 					.saveAsync(text, this.retention.ofRuns()));
@@ -90,37 +100,20 @@ public final class RunRepository {
 	 * @return completes with {@code false} if that is not possible now
 	 */
 	public CompletableFuture<Boolean> copyToAllKeys(boolean renews, BooleanSupplier isUnchanged) {
-		return copy((key) -> this.leases.apply(key).checkpoint(key), LatestValueSelector::latestRun, renews,
-				isUnchanged)
-			.thenCombine(copy((key) -> this.leases.apply(key).checkpoint(RunHistory.key(key)),
-					LatestValueSelector::latestHistory, renews, isUnchanged), Boolean::logicalAnd);
+		return readAll()
+			.thenCompose((stored) -> Futures.all(stored.copies(renews), (value) -> copy(value, isUnchanged)))
+			.thenApply((copied) -> !copied.contains(false));
 	}
 
 	/**
-	 * Copies the latest of some values to the keys that lack it. It gives up if the job
-	 * has changed since the values were read, because a leader may begin a run under the
-	 * same lease at any time.
+	 * Saves a copy. It gives up if the job has changed since the value was read, because
+	 * a leader may begin a run under the same lease at any time.
 	 */
-	private CompletableFuture<Boolean> copy(Function<String, Checkpoint> checkpoints,
-			Function<List<Optional<Checkpoint.Saved>>, Optional<Checkpoint.Saved>> choice, boolean renews,
-			BooleanSupplier isUnchanged) {
-		List<String> keys = this.keys.runs();
-		return Futures.all(keys, (key) -> checkpoints.apply(key).readAsync()).thenCompose((savedValues) -> {
-			Optional<Checkpoint.Saved> latest = choice.apply(savedValues);
-			List<String> lacking = keys.stream()
-				.filter((key) -> (renews && latest.isPresent()) || !savedValues.get(keys.indexOf(key))
-					.map(Checkpoint.Saved::text)
-					.equals(latest.map(Checkpoint.Saved::text)))
-				.toList();
-			return Futures
-				.all(lacking,
-						(key) -> (checkpoints.apply(key) instanceof QuorumCheckpoint target
-								&& isUnchanged.getAsBoolean())
-										? target.copyAsync(latest.orElseThrow(), this.retention.ofRuns())
-											.thenApply((done) -> true)
-										: CompletableFuture.completedFuture(false))
-				.thenApply((copied) -> !copied.contains(false));
-		});
+	private CompletionStage<Boolean> copy(StoredRuns.Value value, BooleanSupplier isUnchanged) {
+		Checkpoint checkpoint = this.leases.apply(value.key()).checkpoint(value.valueKey());
+		return (checkpoint instanceof QuorumCheckpoint target && isUnchanged.getAsBoolean())
+				? target.copyAsync(value.saved().orElseThrow(), this.retention.ofRuns()).thenApply((done) -> true)
+				: CompletableFuture.completedFuture(false);
 	}
 
 }

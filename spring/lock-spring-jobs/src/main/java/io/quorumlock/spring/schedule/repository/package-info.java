@@ -36,8 +36,9 @@
  * ({@code JobRetention}). An instance that finds the schedule ten days old saves them
  * again.
  * <p>
- * {@code JobKeys} defines the keys of a job's runs and control locks. {@code PauseValues}
- * and {@code ScheduleRecorder} name their own values. Other packages query the job's
+ * {@code JobKeys} defines the keys of a job's runs and control locks, and
+ * {@code StoredRuns} decides which of the runs under them count. {@code PauseValues} and
+ * {@code ScheduleRecorder} name their own values. Other packages query the job's
  * {@code JobStateRepository}, or get a {@code RunRepository} from it while they hold the
  * lock.
  */

@@ -27,13 +27,15 @@ class JobIdentityTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			         |      | Mail.send | Mail.send               | Mail.send
-			         | mail | mail      | _job_:mail Mail.send    | _job_:mail:c40dc1061d82 Mail.send
+			         | mail | mail      | _job_:mail Mail.send    | _job_:mail:c40dc1061d82 Mail.send _last_job_
 			letters  | mail | letters   | _job_:letters Mail.send | _job_:letters Mail.send
 			Old.send |      | Old.send  | Old.send Mail.send      | Old.send Mail.send
 			""")
 	void keysOfAJob(String explicitName, String lock, String id, String control, String runs) {
-		assertThat(JobKeys.of(job(explicitName, "0 0 1 * * *", "UTC"), lock))
-			.isEqualTo(new JobKeys(id, List.of(control.split(" ")), List.of(runs.split(" "))));
+		JobKeys keys = JobKeys.of(job(explicitName, "0 0 1 * * *", "UTC"), lock);
+		assertThat(keys.id()).isEqualTo(id);
+		assertThat(keys.control()).containsExactly(control.split(" "));
+		assertThat(keys.allOfRuns()).containsExactly(runs.split(" "));
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.JobName;
+import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobStatus.State;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -81,10 +82,11 @@ class ChangedJobTests extends AbstractScenarioTests {
 			.isEqualTo(at("08:10"));
 	}
 
-	@Test
-	void renamedJobCopiesTheLastRunOfAFormerInstanceWithinAMinute() {
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 60 })
+	void jobCanBeRescheduledSomeSecondsAfterItsRenaming(int seconds) {
 		Instance renamed = renameAroundARun(ReportsAtARate.class, RenamedReportsAtARate.class);
-		this.deployment.runFor(minutes(1));
+		this.deployment.runFor(seconds(seconds));
 		renamed.stop();
 		this.deployment.start(RenamedReportsAtARate.class, "rate=20m");
 		this.deployment.runTo("08:29");
@@ -114,8 +116,9 @@ class ChangedJobTests extends AbstractScenarioTests {
 		return renamed;
 	}
 
-	@Test
-	void jobThatIsRenamedWhileDisabledKeepsItsLastRunWithItsFormerCron() {
+	@ParameterizedTest
+	@ValueSource(strings = { "cron=0 0/10 * * * *", "cron=0 0 9 * * *" })
+	void jobThatIsRenamedWhileDisabledKeepsItsLastRun(String cron) {
 		Instance former = this.deployment.start(Reports.class);
 		this.deployment.runTo("08:11");
 		former.stop();
@@ -124,7 +127,52 @@ class ChangedJobTests extends AbstractScenarioTests {
 			this.deployment.runFor(minutes(1));
 			disabled.stop();
 		}
-		assertThat(this.deployment.start(RenamedReports.class).status("write").last().dueAt()).isEqualTo(at("08:10"));
+		assertThat(this.deployment.start(RenamedReports.class, cron).status("write").last().dueAt())
+			.isEqualTo(at("08:10"));
+	}
+
+	@Test
+	void jobThatIsRenamedAndRescheduledAtOnceKeepsItsRuns() {
+		Instance former = this.deployment.start(ReportsAtARate.class);
+		this.deployment.runTo("08:11");
+		former.stop();
+		Instance renamed = this.deployment.start(RenamedReportsAtARate.class, "rate=20m");
+		this.deployment.runTo("08:29");
+		assertThat(this.deployment.executions()).hasSize(2);
+		this.deployment.runTo("08:31");
+		assertThat(renamed.outcomes("report")).hasSize(3);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "08:03", "08:12" })
+	void rollbackOfTheClassAndTheScheduleKeepsTheLastRun(String time) {
+		Instance first = this.deployment.start(ReportsAtARate.class, "rate=1m");
+		this.deployment.runFor(seconds(5));
+		first.stop();
+		Instance changed = this.deployment.start(RenamedReportsAtARate.class, "rate=20s");
+		this.deployment.runTo(time);
+		changed.stop();
+		this.deployment.start(ReportsAtARate.class, "rate=1m");
+		this.deployment.executions().clear();
+		this.deployment.runFor(seconds(30));
+		assertThat(this.deployment.executions()).isEmpty();
+		this.deployment.runFor(seconds(30));
+		assertThat(this.deployment.executions()).hasSize(1);
+	}
+
+	/** The history of a frequent job is too short to show that it is another job. */
+	@ParameterizedTest
+	@ValueSource(strings = { "rate=2m", "rate=10s" })
+	void jobsOfTwoProfilesKeepTheirOwnRunsThroughARestart(String rate) {
+		Instance rare = this.deployment.start(RenamedReportsAtARate.class);
+		this.deployment.runFor(seconds(5));
+		this.deployment.start(ReportsAtARate.class, rate);
+		this.deployment.runTo("08:15:05");
+		rare.stop();
+		Instance restarted = this.deployment.start(RenamedReportsAtARate.class);
+		this.deployment.runTo("08:20:30");
+		assertThat(restarted.status("report").runs()).extracting(HistoryEntry::instance)
+			.containsExactly(restarted.name(), rare.name(), rare.name());
 	}
 
 	@Test
