@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.JobStatus;
+import io.quorumlock.spring.schedule.stored.RunHistory;
 
 /**
  * What was done to the instances and the store in a random history, and what an operator
@@ -27,6 +28,14 @@ final class Chronicle {
 
 	/** An instance that is left in peace for this long has looked at each of its jobs. */
 	static final Duration TIME_TO_POLL = Duration.ofSeconds(18);
+
+	/** An instance that is left in peace for this long has filled an emptied node. */
+	private static final Duration TIME_TO_COPY = Duration.ofSeconds(60);
+
+	/** How far the clock of an instance can be off. */
+	final Duration skew;
+
+	private final List<NodeFault> nodeFaults = new ArrayList<>();
 
 	/** The versions of each instance, by the time of its start or of a refresh. */
 	private final Map<Instance, NavigableMap<Instant, Version>> versions = new LinkedHashMap<>();
@@ -42,6 +51,33 @@ final class Chronicle {
 	final List<Command> commands = new ArrayList<>();
 
 	final List<Sighting> sightings = new ArrayList<>();
+
+	Chronicle(Duration skew) {
+		this.skew = skew;
+	}
+
+	/**
+	 * Notes the fault of one node. On a quorum, it excuses nothing unless it meets the
+	 * fault of another node. jobs.adoc#data-loss: the state "survives as long as a
+	 * majority of the servers keep their data".
+	 */
+	void nodeFails(NodeFault fault, int nodes) {
+		if (nodes == 1) {
+			this.troubles.add(new Trouble(null, fault.from, fault.to));
+		}
+		for (NodeFault other : this.nodeFaults.stream().filter((each) -> each.node != fault.node).toList()) {
+			boolean overlaps = other.to.isAfter(fault.from);
+			if (overlaps) {
+				this.troubles.add(new Trouble(null, fault.from, Collections.min(List.of(fault.to, other.to))));
+			}
+			boolean isUnrepaired = other.losesData && instancesBetween(other.to, fault.from)
+				.noneMatch((instance) -> hadPeace(instance, other.to, fault.from, TIME_TO_COPY));
+			if (isUnrepaired || (overlaps && fault.losesData)) {
+				this.crashes.add(fault.from);
+			}
+		}
+		this.nodeFaults.add(fault);
+	}
 
 	void runs(Instance instance, Version version, Instant since) {
 		this.versions.computeIfAbsent(instance, (first) -> new TreeMap<>()).put(since, version);
@@ -82,13 +118,23 @@ final class Chronicle {
 	}
 
 	/**
-	 * A job without an explicit name is a new one if its class and its schedule change.
+	 * Returns whether an instance shows the history that another one has saved.
+	 * jobs.adoc#changes: "If you go back to a former class and a former schedule after
+	 * more than 20 runs, the history lacks the runs in between".
 	 */
-	boolean sharesRuns(Execution run, Sighting sighting) {
-		Version second = version(sighting.instance, sighting.askedAt);
-		Version first = version(run.instance(), run.startedAt());
-		return first.renamed() == second.renamed() || (sighting.job.timing() == JobKind.Timing.CRON
-				? first.cron().equals(second.cron()) : first.period().equals(second.period()));
+	boolean sharesHistory(Execution run, Sighting sighting, List<Execution> work) {
+		Version seen = version(sighting.instance, sighting.askedAt);
+		Instant shared = work.stream()
+			.filter((each) -> !each.startedAt().isAfter(sighting.at)
+					&& version(each.instance(), each.startedAt()).sharesClassOrSchedule(seen, sighting.job))
+			.map(Execution::startedAt)
+			.max(Instant::compareTo)
+			.orElse(Instant.MAX);
+		return !shared.isBefore(run.startedAt()) || entries(sighting.job).stream()
+			.filter((entry) -> entry.startedAt().isAfter(shared) && entry.startedAt().isBefore(sighting.at))
+			.map((entry) -> List.of(entry.dueAt(), entry.startedAt()))
+			.distinct()
+			.count() < RunHistory.LENGTH;
 	}
 
 	/** Returns whether an instance was stalled or without its store at some time. */
@@ -116,6 +162,8 @@ final class Chronicle {
 	/**
 	 * Returns whether the result of some work may never have reached the store, because
 	 * its instance died or lost the lease first. Only such work may be repeated.
+	 * jobs.adoc#missed: "The run was cut short, because its instance died, was shut down
+	 * or lost its lease".
 	 */
 	boolean isCutShort(Execution execution) {
 		Instance instance = execution.instance();
@@ -172,7 +220,8 @@ final class Chronicle {
 
 	/**
 	 * Returns whether some work may belong to a run that an operator asked for, which can
-	 * wait for a busy scheduler, and be repeated if it is cut short.
+	 * wait for a busy scheduler, and be repeated if it is cut short. jobs.adoc#steer:
+	 * "Runs the job, even if it is paused", and "does not wait for the run".
 	 */
 	boolean mayBeOperators(JobKind job, Execution execution) {
 		return runsAskedFor(job, execution.startedAt().minusSeconds(150), execution.startedAt()) > 0;
@@ -192,7 +241,11 @@ final class Chronicle {
 		return this.sightings.stream().filter((sighting) -> sighting.job == job);
 	}
 
-	/** Returns whether the store has answered for a sighting, as no trouble was near. */
+	/**
+	 * Returns whether the store has answered for a sighting, as no trouble was near.
+	 * jobs.adoc#steer: "An instance that cannot reach the store shows what it has last
+	 * seen".
+	 */
 	boolean isFresh(Sighting sighting) {
 		return !isTroubled(sighting.instance, sighting.askedAt.minus(TIME_TO_SAVE), sighting.at);
 	}
@@ -207,6 +260,10 @@ final class Chronicle {
 	 */
 	record Trouble(Instance instance, Instant from, Instant to) {
 
+	}
+
+	/** A span in which a node was down or did not vote. */
+	record NodeFault(int node, Instant from, Instant to, boolean losesData) {
 	}
 
 	/** A span in which an instance had one version. A refresh begins the next phase. */

@@ -3,6 +3,7 @@ package io.quorumlock.verification.jobs.simulation;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
@@ -32,16 +33,17 @@ final class Execution {
 
 	private End end;
 
-	private boolean leaseLost;
+	private Instant leaseLostAt;
 
 	/** Records the calling thread's run. */
-	Execution(String what, Instance instance, Instant startedAt) {
+	Execution(String what, Instance instance, Supplier<Instant> clock) {
+		Instant startedAt = clock.get();
 		this.what = what;
 		this.instance = instance;
 		this.startedAt = startedAt;
 		// Outside of a run, the library would answer with the time of the real clock
 		this.run = this.partOfRun ? ScheduledRun.current() : new ScheduledRun(startedAt, Optional.empty());
-		this.lease.onLost(() -> this.leaseLost = true);
+		this.lease.onLost(() -> this.leaseLostAt = clock.get());
 	}
 
 	void ended(End how, Instant at) {
@@ -88,7 +90,11 @@ final class Execution {
 
 	/** Returns whether the lease was lost, which may also have happened after the end. */
 	boolean hasLostLease() {
-		return this.leaseLost;
+		return this.leaseLostAt != null;
+	}
+
+	Instant leaseLostAt() {
+		return this.leaseLostAt;
 	}
 
 	String thread() {

@@ -53,7 +53,22 @@ enum Fault {
 	/**
 	 * Kills all instances while the store loses its locks, but keeps its saved values.
 	 */
-	BLACKOUT(0.2);
+	BLACKOUT(0.2),
+
+	/**
+	 * Kills all instances, and starts others in which both the classes and the schedules
+	 * have changed.
+	 */
+	REWRITE(0.25),
+
+	/** Rolls out other schedules, even while the previous ones are being rolled out. */
+	HASTE(0.15),
+
+	/** Restarts one node of a quorum without its data. */
+	EMPTY_NODE(0.6),
+
+	/** Lets the clocks of all instances differ by seconds, and replaces an instance. */
+	SKEW(0.2);
 
 	/** The share of the histories in which the fault occurs. */
 	final double share;

@@ -22,10 +22,11 @@ final class HistoryRules {
 	/** The last part of a history, by when the jobs must have recovered. */
 	private static final Duration RECOVERED = Duration.ofSeconds(70);
 
-	private static final Duration OVERDUE = Duration.ofSeconds(12);
+	/** The last part of a history, whose work the operator has no time to see. */
+	private static final Duration TIME_TO_SHOW = Duration.ofSeconds(25);
 
-	/** How far an instance's clock can be off, so that it saves a run before its time. */
-	private static final Duration SKEW = Duration.ofMillis(25);
+	/** operations.adoc#job-states: "more than 10 seconds ago". */
+	private static final Duration OVERDUE = Duration.ofSeconds(12);
 
 	private final JobKind job;
 
@@ -40,6 +41,9 @@ final class HistoryRules {
 
 	private final Instant end;
 
+	/** jobs.adoc#when: "Each instance goes by its own clock". */
+	private final Duration skew;
+
 	HistoryRules(JobKind job, List<Execution> work, Chronicle chronicle, Instant end) {
 		this.job = job;
 		this.work = work;
@@ -47,6 +51,7 @@ final class HistoryRules {
 		this.chronicle = chronicle;
 		this.entries = chronicle.entries(job);
 		this.end = end;
+		this.skew = chronicle.skew.plusMillis(5);
 	}
 
 	void check() {
@@ -88,7 +93,7 @@ final class HistoryRules {
 						.anyMatch((each) -> !each.hasSucceeded() || each.hasLostLease()),
 					seenAt, "Untrue: %s (%s), but nothing has failed", shown, entry.error());
 			case CUT_SHORT -> Violation.unless(
-					this.chronicle.isAnyDisturbed(entry.startedAt().minusSeconds(1), seenAt)
+					this.chronicle.isAnyDisturbed(entry.startedAt().minusSeconds(1).minus(this.skew), seenAt)
 							|| isOvertaken(entry, history, seenAt),
 					seenAt, "Untrue: %s, but no instance was disturbed", shown);
 			case SKIPPED -> {
@@ -100,12 +105,19 @@ final class HistoryRules {
 				Violation.unless(!this.job.catchesUp() && !hasRun && !hasEntry, seenAt,
 						"Untrue: %s, but it has run or should be caught up", shown);
 			}
-			default -> {
+			case ENDED -> Violation.unless(ended.stream().anyMatch(own), seenAt,
+					"Untrue: %s, but no call of the method has ended", shown);
+			case RUNNING -> {
+				// requireRecovery checks that this outcome does not stay
 			}
 		}
 	}
 
-	/** Returns whether a later round has ended while a call of this round goes on. */
+	/**
+	 * Returns whether a later round has ended while a call of this round goes on.
+	 * operations.adoc#job-states: "A round also has this outcome while it is still open
+	 * after a later round has ended".
+	 */
 	private boolean isOvertaken(HistoryEntry round, List<HistoryEntry> history, Instant seenAt) {
 		return this.job.hasItems()
 				&& history.stream()
@@ -116,6 +128,7 @@ final class HistoryRules {
 
 	/**
 	 * An item that was late may have run for a later round, but not to hide a failure.
+	 * jobs.adoc#items: "its run for the later round counts for both".
 	 */
 	private boolean hasSucceeded(String step, Instant round, List<Execution> ended) {
 		List<Execution> candidates = ended.stream()
@@ -130,7 +143,7 @@ final class HistoryRules {
 
 	/** Finished work appears in the history, and a failure appears as one. */
 	private void requireShown(Execution execution) {
-		if (this.chronicle.isCutShort(execution) || execution.endedAt().isAfter(this.end.minus(RECOVERED))
+		if (this.chronicle.isCutShort(execution) || execution.endedAt().isAfter(this.end.minus(TIME_TO_SHOW))
 				|| !isObserved(execution)) {
 			return;
 		}
@@ -155,7 +168,10 @@ final class HistoryRules {
 		return shown.stream().anyMatch((outcome) -> outcome != HistoryEntry.Outcome.RUNNING);
 	}
 
-	/** The operator may have repeated a failure before anybody has looked. */
+	/**
+	 * The operator may have repeated a failure before anybody has looked.
+	 * jobs.adoc#retries: a run by hand "repeats the scheduled time that failed".
+	 */
 	private boolean isRetried(Execution failed) {
 		return failed.hasFailed() && this.work.stream()
 			.anyMatch((each) -> each.what().equals(failed.what()) && each.dueAt().equals(failed.dueAt())
@@ -172,9 +188,12 @@ final class HistoryRules {
 		}
 	}
 
-	/** Returns whether the store kept its data until the operator had time to look. */
+	/**
+	 * Returns whether the store kept its data until the operator had time to look.
+	 * jobs.adoc#data-loss: "If the state is lost".
+	 */
 	private boolean isObserved(Execution execution) {
-		Instant from = execution.dueAt().minusSeconds(1);
+		Instant from = execution.dueAt().minusSeconds(1).minus(this.skew);
 		if (this.job.hasItems()) {
 			return !this.chronicle.hasCrashed(from, this.end);
 		}
@@ -184,20 +203,24 @@ final class HistoryRules {
 				.hadPeace(execution.instance(), execution.endedAt(), sighting.askedAt(), Chronicle.TIME_TO_SAVE))
 			.findFirst()
 			.filter((sighting) -> !this.chronicle.hasCrashed(from, sighting.at()))
-			.filter((sighting) -> this.chronicle.sharesRuns(execution, sighting))
+			.filter((sighting) -> this.chronicle.sharesHistory(execution, sighting, this.work))
 			.isPresent();
 	}
 
 	/** Between two runs of one schedule, each time has run or is shown as skipped. */
 	private void requireNoGaps() {
-		Instant from = this.chronicle.phases().findFirst().orElseThrow().from().plusSeconds(1);
+		Instant from = this.chronicle.phases().findFirst().orElseThrow().from().plusSeconds(1).plus(this.skew);
 		Instant since = from;
 		for (Execution run : this.runs) {
 			if (this.chronicle.isScheduled(run.dueAt()) && run.dueAt().isAfter(from)
 					&& !this.chronicle.isCutShort(run)) {
 				Version version = this.chronicle.version(run.instance(), run.startedAt());
-				if (this.chronicle.hasOneSchedule(since, run.endedAt())
-						&& !this.chronicle.hasCrashed(since, run.endedAt())) {
+				// jobs.adoc#changes: "A changed schedule applies from the moment when the
+				// first instance starts with it". jobs.adoc#data-loss: "missed runs may
+				// not
+				// be caught up"
+				if (this.chronicle.hasOneSchedule(since.minus(this.skew), run.endedAt())
+						&& !this.chronicle.hasCrashed(since.minus(this.skew), run.endedAt())) {
 					for (Instant time = version.next(from); time.isBefore(run.dueAt()); time = version.next(time)) {
 						requireAccountedFor(time, run);
 					}
@@ -209,7 +232,7 @@ final class HistoryRules {
 	}
 
 	private void requireAccountedFor(Instant time, Execution next) {
-		// Like Spring on one instance, a job leaves out the times that pass while it runs
+		// jobs.adoc#when: "Times that pass while the job is still running are skipped"
 		boolean hasRun = this.runs.stream()
 			.filter((run) -> run.hasSucceeded() || run.hasFailed())
 			.anyMatch((run) -> run.covers(time)
@@ -228,6 +251,8 @@ final class HistoryRules {
 	/**
 	 * A round whose instances have died is shown as running until a later round has
 	 * ended. Returns whether an operator still saw it so when the store lost the history.
+	 * operations.adoc#job-states: "the round keeps this outcome until it or a later round
+	 * has ended".
 	 */
 	private boolean wasLostWhileOpen(Instant time) {
 		Instant crash = this.chronicle.crashes.stream().filter(time::isBefore).findFirst().orElse(null);
@@ -251,7 +276,7 @@ final class HistoryRules {
 
 	/** Returns the end of a run, by any instance's clock. */
 	private Instant coveredUntil(Execution run) {
-		return (run.end() == null) ? this.end : run.endedAt().plus(SKEW);
+		return (run.end() == null) ? this.end : run.endedAt().plus(this.skew);
 	}
 
 	private boolean isInGapFrom(Instant firstMissed, Instant time) {
@@ -272,8 +297,10 @@ final class HistoryRules {
 		Instant due = this.chronicle.version(sighting.instance(), at)
 			.next(Collections.max(List.of(last.dueAt(), this.job.hasItems() ? last.startedAt() : coveredUntil(last))));
 		JobStatus.State state = sighting.status().state();
-		if (due.isBefore(at.minus(OVERDUE)) && this.chronicle.hasOneSchedule(last.since(), sighting.at())
-				&& !this.chronicle.hasCrashed(last.since().minus(SKEW), sighting.at())) {
+		// A changed schedule and a loss of the state are excused as in requireNoGaps
+		if (due.isBefore(at.minus(OVERDUE).minus(this.chronicle.skew.multipliedBy(2)))
+				&& this.chronicle.hasOneSchedule(last.since().minus(this.skew), sighting.at())
+				&& !this.chronicle.hasCrashed(last.since().minus(this.skew), sighting.at())) {
 			Violation.unless(state != JobStatus.State.WAITING && state != JobStatus.State.FAILED, at,
 					"Overdue: %s was due at %s, but %s shows it as %s at %s", this.job.job(), due, sighting.instance(),
 					state, at);

@@ -68,9 +68,7 @@ class JobSimulationTests {
 			""")
 	@Tag("slow")
 	void historyThatOnceFailedBreaksNothing(long seed, String story) {
-		// Further faults would give these seeds other histories
-		Story known = Story.of(seed).without(Fault.REFRESH, Fault.FAILOVER, Fault.BLACKOUT);
-		assertThat(run(known).map(Failure::error)).as(story).isEmpty();
+		assertThat(run(Story.of(seed).upTo(Fault.RENAME)).map(Failure::error)).as(story).isEmpty();
 	}
 
 	@ParameterizedTest(name = "{1}")
@@ -79,10 +77,24 @@ class JobSimulationTests {
 			1798542910220, a role is to be spread while its job runs
 			1798564455094, the store loses the round of dead instances before a later round has ended
 			1798946197136, the store loses its data while an instance records that a cron is enabled again
+			1798946197160, a job gets its former class back while it is disabled
+			1799061656048, the schedule of a job changes right after its renaming
 			""")
 	@Tag("slow")
-	void historyWithAllFaultsThatOnceFailedBreaksNothing(long seed, String story) {
-		assertThat(run(Story.of(seed)).map(Failure::error)).as(story).isEmpty();
+	void historyWithRefreshesAndFailoversThatOnceFailedBreaksNothing(long seed, String story) {
+		assertThat(run(Story.of(seed).upTo(Fault.BLACKOUT)).map(Failure::error)).as(story).isEmpty();
+	}
+
+	@ParameterizedTest(name = "{2}")
+	@CsvSource(textBlock = """
+			1799100000008, true,  a repeat by hand is cut short during a long pause
+			1799100000009, true,  an operator runs a job on a clock that is behind
+			1799100000102, false, a fast clock opens a round just before the schedule changes
+			""")
+	@Tag("slow")
+	void historyWithAllFaultsThatOnceFailedBreaksNothing(long seed, boolean isDynamic, String story) {
+		Story known = isDynamic ? Story.ofDynamicJobs(seed) : Story.of(seed);
+		assertThat(run(known.upTo(Fault.SKEW)).map(Failure::error)).as(story).isEmpty();
 	}
 
 	@Test

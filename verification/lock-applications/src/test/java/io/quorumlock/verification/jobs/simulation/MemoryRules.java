@@ -13,8 +13,8 @@ import io.quorumlock.spring.schedule.stored.SavedRun;
  */
 record MemoryRules(JobKind job, List<Execution> work, Chronicle chronicle) {
 
-	/** Allows for the instances' clocks, and for a tick that comes before its time. */
-	private static final Duration TOLERANCE = Duration.ofMillis(1200);
+	/** Allows for a tick that comes before its time. */
+	private static final Duration TOLERANCE = Duration.ofMillis(1160);
 
 	void check() {
 		for (Instant loss : this.chronicle.lossesOfLocks) {
@@ -31,11 +31,11 @@ record MemoryRules(JobKind job, List<Execution> work, Chronicle chronicle) {
 	}
 
 	private void requireRemembered(Execution run, Instant loss) {
-		Instant earliest = run.dueAt().minus(TOLERANCE);
+		Instant earliest = run.dueAt().minus(TOLERANCE).minus(this.chronicle.skew.multipliedBy(2));
 		this.chronicle.sightings(this.job)
 			.filter((sighting) -> sighting.askedAt().isAfter(loss) && this.chronicle.isFresh(sighting))
-			.filter((sighting) -> !this.chronicle.hasCrashed(earliest, sighting.at())
-					&& this.chronicle.sharesRuns(run, sighting))
+			// jobs.adoc#data-loss: "If the state is lost"
+			.filter((sighting) -> !this.chronicle.hasCrashed(earliest, sighting.at()))
 			.forEach((sighting) -> {
 				SavedRun last = sighting.status().last();
 				Violation.unless(last != null && !last.dueAt().isBefore(earliest), sighting.at(),

@@ -44,6 +44,9 @@ enum Mutant {
 	JOB_IS_KNOWN_BY_ITS_CLASS("repository.JobStateRepository#identifyBy", StubMethod.INSTANCE, "Twice",
 			JobKind.INVOICES, Fault.RENAME),
 
+	RUNS_ARE_NOT_INHERITED("repository.StoredRuns#canBeInherited", FixedValue.value(false), "Twice", JobKind.INVOICES,
+			Fault.REWRITE),
+
 	PAUSE_LETS_QUEUED_ITEMS_RUN("item.ItemQueue#mayBegin", FixedValue.value(true), "Pause", JobKind.POLL, Fault.PAUSE),
 
 	REPLACED_TASK_IS_NOT_FOLLOWED("polling.CurrentSchedule#changeTo", StubMethod.INSTANCE, "Past", JobKind.INVOICES,

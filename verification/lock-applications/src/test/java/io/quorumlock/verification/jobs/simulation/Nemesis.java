@@ -39,6 +39,9 @@ final class Nemesis {
 
 	private Runnable atNextWork;
 
+	/** A refresh that such a rollout has overtaken is dropped. */
+	private int hastyRollouts;
+
 	private boolean ended;
 
 	Nemesis(Deployment deployment, Chronicle chronicle, List<JobKind> jobs, List<Fault> faults, int nodes) {
@@ -107,17 +110,15 @@ final class Nemesis {
 		SimulatedStore store = this.deployment.store();
 		switch (fault) {
 			case KILL -> replace(instance, Instance::kill, time);
-			case RESTART -> replace(instance, Instance::beginToStop, time);
+			case RESTART, SKEW -> replace(instance, Instance::beginToStop, time);
 			case ALL_DOWN -> alive().toList().forEach((each) -> replace(each, Instance::kill, between(20, 70)));
 			case STALL -> trouble(instance, instance + " stalls", time, instance.process()::stall);
 			case CUT_OFF ->
 				trouble(instance, instance + " is cut off", time, (span) -> store.cutOff(instance.process(), span));
 			case OUTAGE -> trouble(null, "the store is down", time, store::goDown);
 			case HANG -> trouble(null, "the store hangs", time, store::hang);
-			case NODE -> {
-				int node = this.random.nextInt(this.nodes);
-				trouble(null, "node " + node + " is down", time, (span) -> store.stopNode(node, span));
-			}
+			case NODE -> stopNode(time, false);
+			case EMPTY_NODE -> stopNode(time, this.nodes > 1);
 			case CRASH -> {
 				this.chronicle.crashes.add(this.deployment.now());
 				trouble(null, "the store loses its data, and does not vote",
@@ -133,7 +134,31 @@ final class Nemesis {
 				cause(Fault.ALL_DOWN, instance);
 				loseLocks(time);
 			}
+			case REWRITE -> rewrite(instance);
+			case HASTE -> rollOutInHaste(otherSchedule());
 		}
+	}
+
+	/** Troubles the instances only while the nodes that remain are no majority. */
+	private void stopNode(Duration time, boolean losesData) {
+		int node = this.random.nextInt(this.nodes);
+		Instant now = this.deployment.now();
+		Instant end = now.plus(losesData ? time.plus(RandomHistory.LEASE_TIME).plusSeconds(1) : time);
+		this.deployment.note("node " + node + (losesData ? " loses its data, and does not vote" : " is down")
+				+ " until " + Deployment.time(end));
+		this.chronicle.nodeFails(new Chronicle.NodeFault(node, now, end, losesData), this.nodes);
+		this.deployment.store().stopNode(node, time);
+		if (losesData) {
+			this.deployment.store().emptyNode(node);
+		}
+	}
+
+	private void rewrite(Instance instance) {
+		cause(Fault.ALL_DOWN, instance);
+		// Those that were shutting down have a successor already
+		alive().toList().forEach(Instance::kill);
+		this.version = otherSchedule().withOtherClasses();
+		this.deployment.note("all new instances have " + this.version);
 	}
 
 	/** A trigger cannot be disabled. */
@@ -175,6 +200,10 @@ final class Nemesis {
 		instance.process().start("main", instance::boot);
 	}
 
+	/**
+	 * Keeps instances that differ in both the class and the schedule from running side by
+	 * side. jobs.adoc#changes: "they count as two jobs".
+	 */
 	private boolean haveAllOneVersion() {
 		return alive().allMatch((instance) -> this.chronicle.latestVersion(instance).equals(this.version));
 	}
@@ -187,7 +216,11 @@ final class Nemesis {
 	}
 
 	private void refreshSoon(Instance instance, Version next) {
+		int rollouts = this.hastyRollouts;
 		this.deployment.after(between(0, 10), () -> instance.process().start("refresh", () -> {
+			if (rollouts != this.hastyRollouts) {
+				return;
+			}
 			if (instance.isServing()) {
 				this.chronicle.runs(instance, next, this.deployment.now());
 				instance.refresh(next.properties());
@@ -204,6 +237,13 @@ final class Nemesis {
 		}
 	}
 
+	private void rollOutInHaste(Version next) {
+		if (alive().allMatch((instance) -> this.chronicle.latestVersion(instance).renamed() == next.renamed())) {
+			this.hastyRollouts++;
+			rollOut(next);
+		}
+	}
+
 	private void rollOut(Version next) {
 		this.deployment.note("rollout of " + next);
 		this.version = next;
@@ -214,7 +254,7 @@ final class Nemesis {
 
 	private void toggle(JobKind job, Instance instance) {
 		Chronicle.Command last = this.chronicle.lastSwitch(job, this.deployment.now()).orElse(null);
-		// Of two commands at the same time, either may win
+		// guarantees.adoc#jobs: "If a pause and a resume overlap, either may win"
 		if (last == null || last.answered || !last.instance.isAlive()) {
 			boolean paused = last != null && last.type == Chronicle.Command.Type.PAUSE;
 			command(paused ? Chronicle.Command.Type.RESUME : Chronicle.Command.Type.PAUSE, job, instance);
@@ -222,6 +262,8 @@ final class Nemesis {
 	}
 
 	private void command(Chronicle.Command.Type type, JobKind job, Instance instance) {
+		// jobs.adoc#steer: "An instance on which the cron expression is disabled neither
+		// shows the job nor accepts commands for it"
 		if (!this.chronicle.latestVersion(instance).has(job)) {
 			return;
 		}

@@ -22,7 +22,7 @@ final class PauseRules {
 
 	void check() {
 		for (Execution execution : this.work) {
-			// A call or an item that has begun goes on
+			// jobs.adoc#steer: "A run that has already begun continues"
 			boolean begins = execution.what().equals(this.job.job())
 					|| (this.job.steps().contains(execution.what()) && !continuesItem(execution));
 			bindingCommand(execution.instance(), execution.startedAt(), execution.startedAt())
@@ -46,7 +46,11 @@ final class PauseRules {
 				command));
 	}
 
-	/** Returns the command that an instance has to obey during a span, if any. */
+	/**
+	 * Returns the command that an instance has to obey during a span, if any.
+	 * guarantees.adoc#jobs: an instance obeys "once it has reached the store for three
+	 * seconds".
+	 */
 	private Optional<Chronicle.Command> bindingCommand(Instance instance, Instant from, Instant to) {
 		return this.chronicle.lastSwitch(this.job, to)
 			.filter((command) -> command.confirmedAt.isBefore(from))
@@ -57,7 +61,8 @@ final class PauseRules {
 
 	/**
 	 * After the store has lost its data, a command binds an instance that knew it, and
-	 * all others once such an instance has had time to restore it.
+	 * all others once such an instance has had time to restore it. jobs.adoc#data-loss:
+	 * "A pause survives only if a running instance has seen it".
 	 */
 	private boolean isRemembered(Chronicle.Command command, Instance instance, Instant from, Instant to) {
 		List<Instant> crashes = this.chronicle.crashes.stream()
@@ -68,9 +73,7 @@ final class PauseRules {
 		}
 		Instant lastCrash = crashes.get(crashes.size() - 1);
 		return this.chronicle.instancesBetween(lastCrash, to)
-
 			.filter((other) -> other == command.instance || hasRead(other, command, crashes.get(0)))
-
 			.anyMatch((other) -> other == instance
 					|| this.chronicle.hadPeace(other, lastCrash, Collections.min(List.of(from, other.stoppingSince())),
 							Chronicle.TIME_TO_POLL.plus(Chronicle.TIME_TO_SAVE)));

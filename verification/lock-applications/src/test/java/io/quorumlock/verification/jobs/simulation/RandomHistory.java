@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
-import io.quorumlock.LockException;
+import io.quorumlock.LeaseLostException;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
 
@@ -30,7 +30,7 @@ final class RandomHistory implements AutoCloseable {
 
 	private final Deployment deployment;
 
-	private final Chronicle chronicle = new Chronicle();
+	private final Chronicle chronicle;
 
 	private final SplittableRandom random;
 
@@ -48,6 +48,7 @@ final class RandomHistory implements AutoCloseable {
 		this.deployment = new Deployment(story.seed(), story.nodes());
 		this.random = this.deployment.random().split();
 		this.jobs = story.jobs();
+		this.chronicle = new Chronicle(story.skew());
 		this.nemesis = new Nemesis(this.deployment, this.chronicle, this.jobs, story.faults(), story.nodes());
 	}
 
@@ -55,7 +56,7 @@ final class RandomHistory implements AutoCloseable {
 	void run() {
 		double failing = this.random.nextBoolean() ? 0.08 : 0.01;
 		double slow = this.random.nextBoolean() ? 0.04 : 0;
-		this.deployment.setLargestSkew(Duration.ofMillis(20));
+		this.deployment.setLargestSkew(this.chronicle.skew);
 		this.deployment.failsIf((execution) -> !this.calm && this.random.nextDouble() < failing);
 		this.deployment.takes((execution) -> Duration.ofMillis((!this.calm && this.random.nextDouble() < slow)
 				? this.random.nextLong(5_000, 45_000) : this.random.nextLong(1, 1_500)));
@@ -81,9 +82,11 @@ final class RandomHistory implements AutoCloseable {
 			boolean isSameMethod = other.instance() == next.instance()
 					&& this.jobs.stream().anyMatch((job) -> job.isCallWithItems(next) && job.isCallWithItems(other));
 			Violation.unless(!isSameMethod, next.startedAt(), "Overlap: %s begins during %s", next, other);
+			// jobs.adoc#items: "every instance calls" the method of a job with items
 			if (!isCall && other.what().replace(":index", "").equals(lock)) {
-				// A stall can come between the library's last check of the lease and the
-				// work
+				// guarantees.adoc#guarantees: "Lease.isHeld() returns true for at most
+				// one
+				// lease". A stall can come between the last check and the work
 				Violation.unless(!other.lease().isHeld() || !next.lease().isHeld(), next.startedAt(),
 						"Overlap: %s begins during %s", next, other);
 			}
@@ -122,6 +125,7 @@ final class RandomHistory implements AutoCloseable {
 	}
 
 	private void check(JobKind job) {
+		// jobs.adoc#items: "The library also calls the method outside of the schedule"
 		List<Execution> work = this.deployment.executions()
 			.stream()
 			.filter((each) -> job.owns(each) && (each.isPartOfRun() || !job.isCallWithItems(each)))
@@ -132,11 +136,12 @@ final class RandomHistory implements AutoCloseable {
 		new PauseRules(job, work, this.chronicle).check();
 	}
 
+	/** Accepts the errors that the history itself has caused. */
 	private void requireNoUnexpectedErrors() {
 		for (Instance instance : this.deployment.instances()) {
 			for (Throwable error : instance.errors()) {
 				boolean expected = Stream.iterate(error, Objects::nonNull, Throwable::getCause)
-					.anyMatch((cause) -> cause instanceof Work.Failure || cause instanceof LockException
+					.anyMatch((cause) -> cause instanceof Work.Failure || cause instanceof LeaseLostException
 							|| cause instanceof SimulatedProcess.Killed || cause instanceof InterruptedException);
 				if (!expected) {
 					throw new AssertionError("Error: the scheduler of " + instance + " got " + error, error);

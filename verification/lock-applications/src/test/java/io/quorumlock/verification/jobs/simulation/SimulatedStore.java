@@ -98,7 +98,13 @@ final class SimulatedStore {
 		begin((link) -> link.node == this.nodes.get(node), time);
 	}
 
-	/** Does the same to one instance. */
+	/** Lets a node that is down come back empty. */
+	void emptyNode(int node) {
+		this.nodes.get(node).wipe();
+		this.nodes.get(node).restart();
+	}
+
+	/** Ends the connections of one instance, and refuses new ones for a while. */
 	void cutOff(SimulatedProcess process, Duration time) {
 		begin((link) -> link.process == process, time);
 	}

@@ -1,5 +1,6 @@
 package io.quorumlock.verification.jobs.simulation;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -35,9 +36,15 @@ record Story(long seed, List<JobKind> jobs, List<Fault> faults, int nodes) {
 		return new Story(seed, jobs, faults, (seed % 5 == 0) ? 3 : 1);
 	}
 
-	Story without(Fault... omitted) {
+	/** Returns how far the clock of an instance can be off. */
+	Duration skew() {
+		return this.faults.contains(Fault.SKEW) ? Duration.ofSeconds(3) : Duration.ofMillis(20);
+	}
+
+	/** Leaves out the faults after one, which would give a known seed another history. */
+	Story upTo(Fault last) {
 		return new Story(this.seed, this.jobs,
-				this.faults.stream().filter((fault) -> !List.of(omitted).contains(fault)).toList(), this.nodes);
+				this.faults.stream().filter((fault) -> fault.compareTo(last) <= 0).toList(), this.nodes);
 	}
 
 }

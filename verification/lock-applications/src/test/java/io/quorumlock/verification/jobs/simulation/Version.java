@@ -31,6 +31,11 @@ record Version(String cron, Duration period, boolean renamed) {
 		return isDisabled() ? new Version(FIRST.cron, this.period, this.renamed) : this;
 	}
 
+	boolean sharesClassOrSchedule(Version other, JobKind job) {
+		return this.renamed == other.renamed || ((job.timing() == JobKind.Timing.CRON) ? this.cron.equals(other.cron)
+				: this.period.equals(other.period));
+	}
+
 	String[] properties() {
 		return new String[] { "cron=" + this.cron, "period=" + this.period };
 	}

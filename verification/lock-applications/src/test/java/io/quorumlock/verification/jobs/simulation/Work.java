@@ -43,7 +43,7 @@ final class Work {
 
 	void perform(String what) {
 		this.instance.process().requireAlive();
-		Execution execution = new Execution(what, this.instance, this.deployment.now());
+		Execution execution = new Execution(what, this.instance, this.deployment::now);
 		this.deployment.begins(execution);
 		Execution.End end = Execution.End.KILLED;
 		try {
