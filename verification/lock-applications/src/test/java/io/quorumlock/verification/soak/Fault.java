@@ -1,5 +1,10 @@
 package io.quorumlock.verification.soak;
 
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+
 /** What can happen to one server. */
 enum Fault {
 
@@ -22,6 +27,30 @@ enum Fault {
 	RESTARTED_EMPTY,
 
 	/** The server is killed, and later restarted from an old dump. */
-	RESTORED
+	RESTORED;
+
+	/**
+	 * Returns each fault once, in a random order. In half of the rounds, each loss of
+	 * data follows an outage in which a server has only missed some saves, because the
+	 * fewest servers then have these saves.
+	 */
+	static List<Fault> round(Random random) {
+		if (random.nextBoolean()) {
+			return shuffled(random, values());
+		}
+		List<Fault> outages = shuffled(random, FROZEN, CUT_OFF, PARTLY_CUT_OFF);
+		List<Fault> round = new ArrayList<>();
+		for (Fault loss : shuffled(random, FLUSHED, RESTARTED_EMPTY, RESTORED)) {
+			round.addAll(List.of(outages.remove(0), loss));
+		}
+		round.add(KILLED);
+		return round;
+	}
+
+	private static List<Fault> shuffled(Random random, Fault... faults) {
+		List<Fault> shuffled = new ArrayList<>(List.of(faults));
+		Collections.shuffle(shuffled, random);
+		return shuffled;
+	}
 
 }

@@ -18,9 +18,6 @@ import io.quorumlock.testkit.RedisServer;
 /** One Redis server of the quorum, with the links of the instances to it. */
 final class Server implements AutoCloseable {
 
-	/** The delay in each direction between two zones. */
-	private static final Duration DISTANCE = Duration.ofMillis(1);
-
 	private static final List<Consumer<FaultProxy>> CUTS = List.of(FaultProxy::stall, FaultProxy::refuse,
 			FaultProxy::halfOpen);
 
@@ -38,9 +35,9 @@ final class Server implements AutoCloseable {
 		restartFrom(this.dump);
 	}
 
-	/** Returns the address for one more instance. */
-	String link(boolean isInSameZone) {
-		Link link = new Link(FaultProxy.start(this.redis.port()), isInSameZone ? Duration.ZERO : DISTANCE);
+	/** Returns the address for one more instance, with a delay in each direction. */
+	String link(Duration distance) {
+		Link link = new Link(FaultProxy.start(this.redis.port()), distance);
 		link.heal();
 		this.links.add(link);
 		return link.proxy().redisUri();

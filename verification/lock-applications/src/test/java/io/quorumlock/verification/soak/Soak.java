@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -40,7 +41,11 @@ final class Soak implements AutoCloseable {
 	 */
 	private static final List<Duration> SKEWS = Stream.of(-3, 5, 0, 5).map(Duration::ofMinutes).toList();
 
-	private static final int ARCHIVED = Integer.getInteger("archived", 1000);
+	private static final Duration NEAR = Duration.ofNanos(300_000);
+
+	private static final Duration FAR = Duration.ofMillis(2);
+
+	private static final int ARCHIVED = Integer.getInteger("archived", 500);
 
 	private static final Duration BETWEEN_HEALTH_CHECKS = Duration.ofMillis(250);
 
@@ -76,7 +81,8 @@ final class Soak implements AutoCloseable {
 		this.version = version;
 		this.nodes = nodes;
 		this.seed = seed;
-		this.random = new Random(seed * 31 + nodes);
+		// With similar seeds, a Random would begin with the same numbers
+		this.random = new Random(new SplittableRandom(seed * 31 + nodes).nextLong());
 		this.journal = new SoakJournal(name, Path.of("target", "soak", name).toAbsolutePath());
 	}
 
@@ -120,10 +126,9 @@ final class Soak implements AutoCloseable {
 			this.servers.add(new Server());
 		}
 		for (Duration skew : SKEWS) {
-			Server nearest = this.servers.get(this.instances.size() % this.nodes);
 			List<String> properties = new ArrayList<>(PROPERTIES);
 			properties.add(this.servers.stream()
-				.map((server) -> server.link(server == nearest))
+				.map((server) -> server.link(distance(this.instances.size(), this.servers.indexOf(server))))
 				.collect(Collectors.joining(",", "lock.nodes=", "")));
 			this.instances.add(
 					new SoakInstance("shop-" + (this.instances.size() + 1), skew, classPath, properties, this.journal));
@@ -137,7 +142,8 @@ final class Soak implements AutoCloseable {
 		this.servers.forEach(Server::takeDump);
 		this.journal.step("the callers start");
 		long origin = System.nanoTime() + Duration.ofSeconds(1).toNanos();
-		this.instances.forEach((instance) -> instance.ask(SoakShop.START + " " + origin + " " + this.seed));
+		this.instances.forEach((instance) -> instance.ask("%s %d %d %d %d".formatted(SoakShop.START, origin, this.seed,
+				this.instances.indexOf(instance), this.instances.size())));
 		this.journal.expectWork(SoakShop.JOB);
 		this.journal.expectWork(Observation.ROLE);
 		SoakWitness.pauseUntil(origin + Duration.ofSeconds(2).toNanos());
@@ -145,11 +151,22 @@ final class Soak implements AutoCloseable {
 		return awaitSync(this.instances.get(0));
 	}
 
+	/**
+	 * Each instance has a server in its zone and a quorum nearby, so it has won or lost
+	 * before the other servers answer.
+	 */
+	private Duration distance(int instance, int server) {
+		int rank = Math.floorMod(server - instance, this.nodes);
+		if (rank == 0) {
+			return Duration.ZERO;
+		}
+		return (rank <= this.nodes / 2) ? NEAR : FAR;
+	}
+
 	/** Returns whether the servers have got in sync again. */
 	private boolean causeFault() {
 		if (this.nextFaults.isEmpty()) {
-			this.nextFaults.addAll(List.of(Fault.values()));
-			Collections.shuffle(this.nextFaults, this.random);
+			this.nextFaults.addAll(Fault.round(this.random));
 		}
 		Fault fault = this.nextFaults.remove(0);
 		int server = this.random.nextInt(this.nodes);

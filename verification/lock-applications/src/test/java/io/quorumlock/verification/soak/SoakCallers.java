@@ -32,10 +32,18 @@ class SoakCallers {
 	/** The name of the rarely used locks. */
 	static final String ORDER = "order";
 
-	static final int ORDERS = 600;
+	static final int ORDERS = 300;
 
-	/** Half of the calls go to these orders, which a node has often just missed. */
-	private static final int RECENT_ORDERS = 40;
+	/** The name of the locks that the instances take in turn, without competing. */
+	private static final String ACCOUNT = "account";
+
+	/**
+	 * Each account is taken every eight seconds. A save that one server has missed is
+	 * thus read while the next server is being repaired.
+	 */
+	private static final int ACCOUNTS = 100;
+
+	private static final Duration BETWEEN_ACCOUNTS = Duration.ofMillis(80);
 
 	private static final int IMPORTS = 8;
 
@@ -68,9 +76,20 @@ class SoakCallers {
 		});
 	}
 
-	void start(long origin, long seed) {
+	/**
+	 * Starts the threads.
+	 * @param origin when the timetable begins
+	 * @param position which of the instances this is, counted from 0
+	 */
+	void start(long origin, long seed, int position, int instances) {
+		repeat(ACCOUNT, origin, BETWEEN_ACCOUNTS, seed - 1, (time, random) -> {
+			if (random.nextInt(instances) == position) {
+				long key = (time - origin) / BETWEEN_ACCOUNTS.toNanos() % ACCOUNTS;
+				call(ACCOUNT, Long.toString(key), true, LongUnaryOperator.identity());
+			}
+		});
 		repeat(SoakShop.STOCK, origin, Duration.ofMillis(700), seed, (time, random) -> reserve(random.nextInt(2)));
-		repeat(ORDER, origin, Duration.ofMillis(300), seed + 1, (time, random) -> order(random));
+		repeat(ORDER, origin, Duration.ofMillis(400), seed + 1, (time, random) -> order(random));
 		// No other instance has a token for this lock, and nobody competes for its votes
 		repeat("own", origin, Duration.ofSeconds(3), seed + 2, (time, random) -> call("own", this.instance, true,
 				(grantedAt) -> time + Duration.ofMillis(2500).toNanos()));
@@ -105,7 +124,7 @@ class SoakCallers {
 	}
 
 	private void order(SplittableRandom random) {
-		int key = random.nextInt(random.nextBoolean() ? RECENT_ORDERS : ORDERS);
+		int key = random.nextInt(ORDERS);
 		call(ORDER, Integer.toString(key), random.nextInt(3) == 0, LongUnaryOperator.identity());
 	}
 

@@ -46,7 +46,7 @@ final class SoakShop {
 	/** The command that takes each rarely used lock once. */
 	static final String VISIT_ORDERS = "visit-orders";
 
-	/** The command that starts the callers. Their common start and seed follow. */
+	/** The command that starts the callers. Their arguments follow. */
 	static final String START = "start";
 
 	/** The command that waits until the callers have ended. */
@@ -102,7 +102,8 @@ final class SoakShop {
 			}
 			case VISIT_ARCHIVE -> callers.visit(SoakCallers.ARCHIVE, Integer.parseInt(words.get(1)));
 			case VISIT_ORDERS -> callers.visit(SoakCallers.ORDER, SoakCallers.ORDERS);
-			case START -> callers.start(Long.parseLong(words.get(1)), Long.parseLong(words.get(2)));
+			case START -> callers.start(Long.parseLong(words.get(1)), Long.parseLong(words.get(2)),
+					Integer.parseInt(words.get(3)), Integer.parseInt(words.get(4)));
 			case STOP -> callers.stop();
 			default -> throw new IllegalArgumentException("There is no command " + words.get(0));
 		}
