@@ -6,9 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.quorumlock.NodeHealth;
+import io.quorumlock.node.NameRecord;
+import io.quorumlock.node.SavedValue;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.engine.LockEngine;
@@ -85,6 +88,12 @@ final class ChangingQuorum {
 
 	record Server(String name, SimulatedRedisNode node, SimulatedHost host) {
 
+		/** Stores values that a pass copies before it comes to any other. */
+		void fill(int count) {
+			NameRecord.Value value = new NameRecord.Value(new SavedValue(1, 0, "1 1"), 1L << 42);
+			IntStream.range(0, count).forEach((each) -> this.node.put("page/sim/a" + each, value));
+		}
+
 		@Override
 		public String toString() {
 			return this.name;
@@ -156,16 +165,23 @@ final class ChangingQuorum {
 		/** An additional delay of the next message. */
 		long nextDelay;
 
+		/** An additional delay of every message. */
+		long distance;
+
+		/** Whether all messages are lost, even the answers that are on their way. */
+		boolean isCut;
+
 		@Override
 		public long delayNanos() {
-			long delay = this.nextDelay + ChangingQuorum.this.world.random().nextLong(1, ChangingQuorum.this.latency);
+			long delay = this.nextDelay + this.distance
+					+ ChangingQuorum.this.world.random().nextLong(1, ChangingQuorum.this.latency);
 			this.nextDelay = 0;
 			return delay;
 		}
 
 		@Override
 		public boolean loses(boolean request) {
-			return false;
+			return this.isCut;
 		}
 
 	}

@@ -27,12 +27,6 @@ final class CheckpointLoad {
 
 	private final SplittableRandom random;
 
-	/**
-	 * Whether every quorum has a node with the latest value. A node votes although it is
-	 * not in sync, so a read is not certain until the loss of a node is repaired.
-	 */
-	boolean isCertain = true;
-
 	private long saves;
 
 	CheckpointLoad(SavedStateOracle oracle, World world) {
@@ -75,10 +69,6 @@ final class CheckpointLoad {
 				.thenRun(() -> this.oracle.saved(name, value))
 				.whenComplete((done, failure) -> lease.release());
 		};
-		if (!this.isCertain) {
-			save.run();
-			return;
-		}
 		long before = this.oracle.value(name);
 		checkpoint.readAsync().whenComplete((found, failure) -> {
 			if (failure == null) {

@@ -44,6 +44,12 @@ final class NodeChangeHistory {
 	/** When the last fault ends. */
 	private long healedAt;
 
+	/** Since when one fault has followed the other without a break. */
+	private long troubledSince;
+
+	/** Whether a server has lost data, and the nodes are not in sync again. */
+	private boolean hasLoss;
+
 	NodeChangeHistory(Plan plan, NodeChangeHistories variant, Trace trace) {
 		this.plan = plan;
 		this.world = new World(plan.seed(), trace);
@@ -104,7 +110,7 @@ final class NodeChangeHistory {
 			// An impatient operator does not wait, and a former node fails
 			Server failed = any(former);
 			failed.host().crash();
-			this.load.isCertain = false;
+			this.oracle.promisesReads = false;
 			// Tokens then start from the clocks, which differ by up to eight seconds
 			this.world.runFor(10 * SECOND);
 			deploy(next, majority(next), true);
@@ -138,6 +144,7 @@ final class NodeChangeHistory {
 	private void emptyBesideAnOutage(Server server) {
 		List<Server> failed = without(this.listed, server).subList(0, this.random.nextInt(1, this.quorum));
 		failed.forEach((each) -> each.host().crash());
+		this.oracle.promisesReads = false;
 		lose(server, () -> server.host().restart(false));
 		watch(this.random.nextLong(60 * SECOND));
 		failed.forEach((each) -> each.host().restart(true));
@@ -169,7 +176,7 @@ final class NodeChangeHistory {
 		Instance mistaken = this.fleet.start(plus(List.of(kept), 2), 2, true);
 		this.world.runFor(60 * SECOND);
 		mistaken.inSync().forEach(this.oracle::requireState);
-		this.load.isCertain = false;
+		this.oracle.promisesReads = false;
 		this.load.use(mistaken, CheckpointLoad.NAMES);
 		this.world.runFor(10 * SECOND);
 		this.fleet.stop(mistaken);
@@ -178,7 +185,7 @@ final class NodeChangeHistory {
 
 	private void lose(Server server, Runnable loss) {
 		this.world.note(() -> server + " loses data");
-		this.load.isCertain = false;
+		this.hasLoss = true;
 		loss.run();
 		this.oracle.lacksState(server);
 	}
@@ -236,7 +243,8 @@ final class NodeChangeHistory {
 			}
 		}
 		this.oracle.requireQuorum(this.listed, this.quorum);
-		this.load.isCertain = true;
+		this.hasLoss = false;
+		this.oracle.promisesReads = true;
 		this.oracle.reachesAll = false;
 		this.world.runUntil(this.healedAt);
 		this.oracle.requireQuorum(this.listed, this.quorum);
@@ -263,7 +271,12 @@ final class NodeChangeHistory {
 
 	private void strike(Fault fault, Instance instance) {
 		long nanos = this.random.nextLong((this.random.nextBoolean() ? 4 : 20) * SECOND);
+		if (this.world.now() > this.healedAt + SECOND) {
+			this.troubledSince = this.world.now();
+		}
 		this.healedAt = Math.max(this.healedAt, this.world.now() + nanos);
+		// A silent node is probed twice a second
+		this.oracle.promisesReads &= !this.hasLoss || this.healedAt - this.troubledSince < 4 * SECOND;
 		this.world.note(() -> "%s strikes %s for %d ms".formatted(fault, instance.process, nanos / MILLI));
 		switch (fault) {
 			case DELAY -> any(instance.lines).nextDelay = nanos;

@@ -42,6 +42,13 @@ final class SavedStateOracle {
 	/** Whether each instance reaches all its servers, and so finds the latest values. */
 	boolean reachesAll;
 
+	/**
+	 * Whether the conditions of I17 have held since the nodes were last in sync. They do
+	 * not if the operator ignores the guide, or after a second fault: a node that is in
+	 * sync stays silent for the store timeout while another has lost data.
+	 */
+	boolean promisesReads = true;
+
 	long grants;
 
 	SavedStateOracle(ChangingQuorum quorum) {
@@ -67,7 +74,8 @@ final class SavedStateOracle {
 	}
 
 	void read(String name, long value, long before) {
-		require(value >= before, "I12", "%d was read from %s after %d was confirmed", value, name, before);
+		require(value >= before || !this.promisesReads, "I17", "%d was read from %s after %d was confirmed", value,
+				name, before);
 	}
 
 	/** Notes that a server is new or has lost data. */

@@ -1,0 +1,31 @@
+package io.quorumlock.simulation;
+
+import io.quorumlock.testkit.Cases;
+import io.quorumlock.testkit.junit.OpenEnded;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Lets one server after the other fail under load, which no caller may notice.
+ * {@code -Done-faults} sets the number of histories, and {@code -Dseed} the first one.
+ */
+@OpenEnded
+class OneFaultSimulationTests {
+
+	private static final long HISTORIES = Long.getLong("one-faults", Cases.count(8, 400));
+
+	@Test
+	void historiesBreakNothing() {
+		Simulation simulation = Simulation.run(new OneFaultHistories(), Cases.seed(), HISTORIES);
+		System.out.printf("One fault: %d histories from the seed %d, %d grants%n", simulation.histories(), Cases.seed(),
+				simulation.acquisitions());
+		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
+		assertThat(simulation.acquisitions()).isGreaterThan(100 * HISTORIES);
+	}
+
+	private static String describe(Simulation simulation) {
+		return SimulationTests.describe(simulation).replace("-Dhistories=", "-Done-faults=");
+	}
+
+}
