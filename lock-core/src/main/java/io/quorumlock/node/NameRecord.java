@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
 public record NameRecord(long highestToken, @Nullable Grant grant, long keptUntil, List<Waiter> queue,
 		long queueKeptUntil, Map<String, Value> savedValues) {
 
+	static final int MAX_QUEUE_LENGTH = 32;
+
 	/** The record of a name that the node does not know. */
 	public static final NameRecord UNKNOWN = new NameRecord(0, null, 0, List.of(), 0, Map.of());
 
@@ -53,12 +55,13 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 				this.savedValues);
 	}
 
+	/** Adds a waiter. If the queue is full, its last waiter has to ask again. */
 	NameRecord with(Waiter waiter, long until) {
 		List<Waiter> waiters = new ArrayList<>(this.queue);
 		waiters.add(waiter);
 		waiters.sort(Waiter.ORDER);
-		return new NameRecord(this.highestToken, this.grant, this.keptUntil, List.copyOf(waiters), until,
-				this.savedValues);
+		return new NameRecord(this.highestToken, this.grant, this.keptUntil,
+				waiters.stream().limit(MAX_QUEUE_LENGTH).toList(), until, this.savedValues);
 	}
 
 	NameRecord without(SessionId session, long lease) {
@@ -117,8 +120,26 @@ public record NameRecord(long highestToken, @Nullable Grant grant, long keptUnti
 	 */
 	public record Waiter(SessionId session, long lease, long token, long highestToken) {
 
+		/**
+		 * Takes the place of the token in the entry of a holder. It sorts ahead of all
+		 * others, and earlier versions drop it as too low.
+		 */
+		private static final long HOLDER = 1;
+
 		private static final Comparator<Waiter> ORDER = Comparator.comparingLong(Waiter::token)
 			.thenComparing((waiter) -> waiter.session.reveal() + " " + waiter.lease);
+
+		/**
+		 * Creates the entry of a lease that a quorum already holds. Its token takes the
+		 * place of the highest token.
+		 */
+		static Waiter holder(SessionId session, long lease, long token) {
+			return new Waiter(session, lease, HOLDER, token);
+		}
+
+		boolean isHolder() {
+			return this.token == HOLDER;
+		}
 
 	}
 

@@ -74,8 +74,9 @@ public sealed interface NodeMessage {
 	}
 
 	/**
-	 * The lease was next in the queue, but its token is not above the highest token of
-	 * the name. The node has removed it from the queue.
+	 * The lease waits with a token that is not above the highest token of the name.
+	 * Either it was next in the queue, and the node has removed it, or the owner has
+	 * raised its token.
 	 *
 	 * @param token the token with which the lease waited
 	 * @param highestToken the highest token that the node has granted or reserved

@@ -9,7 +9,6 @@ import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.NameRecord.Grant;
 import io.quorumlock.node.NameRecord.Waiter;
 import io.quorumlock.node.NodeDecision.Message;
-import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.time.DefaultTimes;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +30,6 @@ public class NodeRules {
 	 * on.
 	 */
 	static final long LIMIT = 1L << 53;
-
-	private static final int MAX_QUEUE_LENGTH = 32;
 
 	/**
 	 * How long a node keeps the record of a held name, which is far longer than a lease
@@ -172,30 +169,63 @@ public class NodeRules {
 			return null;
 		}
 		NameRecord others = name.without(acquire.session(), acquire.lease());
-		if (others.queue().size() >= MAX_QUEUE_LENGTH) {
+		if (others.queue().size() >= NameRecord.MAX_QUEUE_LENGTH) {
 			others = others.withQueue(others.queue().stream().filter((waiter) -> isAlive(waiter, node)).toList());
 		}
 		Waiter waiter = new Waiter(acquire.session(), acquire.lease(), acquire.token(), lastReserved(acquire));
-		return (others.queue().size() < MAX_QUEUE_LENGTH)
+		return (others.queue().size() < NameRecord.MAX_QUEUE_LENGTH)
 				? others.with(waiter, node.nowMillis() + this.fenceRetentionMillis) : null;
+	}
+
+	private NameRecord enqueueHolder(Operation.Regrant regrant, NameRecord name, NodeState node) {
+		return name.without(regrant.session(), regrant.lease())
+			.with(Waiter.holder(regrant.session(), regrant.lease(), regrant.token()),
+					node.nowMillis() + this.fenceRetentionMillis);
+	}
+
+	/**
+	 * Tells the waiters whose tokens have become too low, because the owner has raised
+	 * its token. They can then return to the head of the queue before its release.
+	 */
+	private List<Message> tellOvertaken(NameRecord name, NodeState node) {
+		List<Message> messages = new ArrayList<>();
+		for (Waiter waiter : name.queue()) {
+			SessionRecord session = (isStale(waiter, name.highestToken()) && !waiter.isHolder())
+					? sessionOf(waiter, node) : null;
+			if (session != null) {
+				messages.add(refusal(waiter, session, name));
+			}
+		}
+		return messages;
+	}
+
+	private static Message refusal(Waiter waiter, SessionRecord session, NameRecord name) {
+		return message(session, new NodeMessage.Refused(waiter.lease(), waiter.token(), name.highestToken()));
 	}
 
 	/**
 	 * Grants a released name to the first waiter that is alive, is listening, and has a
 	 * token above the highest token. Listening matters because the session of a dead
-	 * instance lives on for a while, whereas its connection is gone.
+	 * instance lives on for a while, whereas its connection is gone. A holder that lacks
+	 * this vote comes first, and needs no message.
 	 */
 	private NodeDecision grantToNext(NameRecord name, NodeState node) {
 		List<Message> messages = new ArrayList<>();
 		for (int i = 0; i < name.queue().size(); i++) {
 			Waiter waiter = name.queue().get(i);
 			SessionRecord session = sessionOf(waiter, node);
-			if (session != null && isStale(waiter, name.highestToken())) {
-				messages.add(
-						message(session, new NodeMessage.Refused(waiter.lease(), waiter.token(), name.highestToken())));
+			if (session != null && !waiter.isHolder() && isStale(waiter, name.highestToken())) {
+				messages.add(refusal(waiter, session, name));
 			}
 			else if (session != null && listens(session, node)) {
 				List<Waiter> left = List.copyOf(name.queue().subList(i + 1, name.queue().size()));
+				if (waiter.isHolder()) {
+					Grant held = new Grant(waiter.session(), waiter.lease(), waiter.highestToken(), null);
+					return NodeDecision.of(new Answer.Ok(),
+							name.withQueue(left)
+								.grantedTo(held, Math.max(name.highestToken(), held.token()), heldUntil(node)),
+							messages);
+				}
 				boolean others = left.stream().anyMatch((other) -> isAlive(other, node));
 				messages.add(message(session, new NodeMessage.Granted(waiter.lease(), waiter.token(), others)));
 				Grant next = new Grant(waiter.session(), waiter.lease(), waiter.token(), null);
@@ -262,8 +292,9 @@ public class NodeRules {
 		}
 		NameRecord rest = acquire.enqueue() ? name.without(acquire.session(), acquire.lease()) : name;
 		Grant next = new Grant(acquire.session(), acquire.lease(), acquire.token(), null);
-		return NodeDecision.of(new Answer.Granted(), rest.grantedTo(next, lastReserved(acquire), heldUntil(node)),
-				List.of());
+		NameRecord granted = rest.grantedTo(next, lastReserved(acquire), heldUntil(node));
+		boolean isRaised = grant != null && grant.isOf(acquire.session(), acquire.lease());
+		return NodeDecision.of(new Answer.Granted(), granted, isRaised ? tellOvertaken(granted, node) : List.of());
 	}
 
 	private NodeDecision release(Operation.Release release, NodeState node) {
@@ -295,13 +326,15 @@ public class NodeRules {
 		NameRecord name = recordOf(regrant.name(), node);
 		Grant grant = name.grant();
 		boolean hasToken = grant != null && grant.token() == regrant.token();
-		if (regrant.strict() && !hasToken && name.highestToken() >= regrant.token()) {
+		if (regrant.mode() == Operation.Regrant.Mode.STRICT && !hasToken && name.highestToken() >= regrant.token()) {
 			return NodeDecision.of(new Answer.Stale(name.highestToken()));
 		}
 		if (grant != null && !grant.isOf(regrant.session(), regrant.lease()) && !hasToken) {
 			SessionRecord owner = living(grant.session(), node);
 			if (owner != null) {
-				return NodeDecision.of(taken(name, grant, owner, node));
+				Answer taken = taken(name, grant, owner, node);
+				return enqueues(regrant) ? NodeDecision.of(taken, enqueueHolder(regrant, name, node), List.of())
+						: NodeDecision.of(taken);
 			}
 		}
 		Grant next = new Grant(regrant.session(), regrant.lease(), regrant.token(), null);
@@ -321,29 +354,7 @@ public class NodeRules {
 	}
 
 	private NodeDecision listHeld(Operation.ListHeld list, NodeState node) {
-		NodeState.Page page = node.names(list.cursor());
-		List<HeldName> held = new ArrayList<>();
-		page.records().forEach((name, stored) -> {
-			NameRecord record = stored.at(node.nowMillis());
-			Grant grant = record.grant();
-			SessionRecord owner = (grant != null && list.includes(name)) ? living(grant.session(), node) : null;
-			if (grant != null && owner != null) {
-				held.add(new HeldName(name, owner.holder(), grant.token(), owner.expiresAt() - node.nowMillis(),
-						waiting(record, node)));
-			}
-		});
-		return NodeDecision.of(new Answer.Held(List.copyOf(held), page.next()));
-	}
-
-	private List<HolderOrWaiter> waiting(NameRecord record, NodeState node) {
-		List<HolderOrWaiter> waiting = new ArrayList<>();
-		for (Waiter waiter : record.queue()) {
-			SessionRecord session = living(waiter.session(), node);
-			if (session != null) {
-				waiting.add(new HolderOrWaiter(session.holder(), waiter.token()));
-			}
-		}
-		return List.copyOf(waiting);
+		return NodeDecision.of(new HeldNameListing(this, node).page(list));
 	}
 
 	private NodeDecision yieldName(Operation.Yield given, NodeState node) {
@@ -412,6 +423,10 @@ public class NodeRules {
 
 	boolean isStale(Waiter waiter, long highestToken) {
 		return waiter.token() <= highestToken;
+	}
+
+	boolean enqueues(Operation.Regrant regrant) {
+		return regrant.mode() == Operation.Regrant.Mode.QUEUED;
 	}
 
 	long lastReserved(Operation.Acquire acquire) {

@@ -168,15 +168,35 @@ public sealed interface Operation permits Operation.QueryStatus, Operation.Heart
 	 *
 	 * @param highestToken the highest token that is reserved for the lease. The node
 	 * keeps its own highest token if that is higher
-	 * @param strict whether the answer is {@link Answer.Stale} if another lease has had
-	 * the name with a token that is at least as high
+	 * @param mode what else the node does if another lease has or had the name
 	 */
 	record Regrant(SessionId session, long lease, String name, long token, long highestToken,
-			boolean strict) implements Operation {
+			Mode mode) implements Operation {
 
 		public Regrant(SessionId session, long lease, String name, long token, long highestToken) {
-			this(session, lease, name, token, highestToken, false);
+			this(session, lease, name, token, highestToken, Mode.PLAIN);
 		}
+
+		/** What the node does if another lease has or had the name. */
+		public enum Mode {
+
+			/** Nothing else. */
+			PLAIN,
+
+			/**
+			 * The node answers {@link Answer.Stale} if the other lease had a token that
+			 * is at least as high.
+			 */
+			STRICT,
+
+			/**
+			 * If the name is taken, the lease waits ahead of the queue, and gets the name
+			 * when its owner releases it. The node sends no message about that.
+			 */
+			QUEUED
+
+		}
+
 	}
 
 	/**

@@ -136,7 +136,9 @@ public record RandomSequence(long seed, boolean expiring) {
 			}
 			if (chance < 60) {
 				long token = token();
-				return new Operation.Regrant(session(), lease(), name(), token, highestToken(token));
+				return new Operation.Regrant(session(), lease(), name(), token, highestToken(token),
+						(!nothingIsLetGo && token % 2 == 0) ? Operation.Regrant.Mode.QUEUED
+								: Operation.Regrant.Mode.PLAIN);
 			}
 			if (chance < 66) {
 				return new Operation.Renew(session(), leaseMillis());

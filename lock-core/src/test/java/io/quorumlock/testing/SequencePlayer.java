@@ -126,7 +126,7 @@ final class SequencePlayer {
 		}
 		if (operation instanceof Operation.Regrant regrant) {
 			return "regrant " + regrant.session().reveal() + " " + regrant.lease() + " " + regrant.name() + " "
-					+ token(regrant.token()) + " " + token(regrant.highestToken());
+					+ token(regrant.token()) + " " + token(regrant.highestToken()) + " " + regrant.mode();
 		}
 		if (operation instanceof Operation.Release release) {
 			return "release " + release.session().reveal() + " " + release.lease() + " " + release.name();

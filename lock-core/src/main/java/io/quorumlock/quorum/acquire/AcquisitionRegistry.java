@@ -112,6 +112,10 @@ public final class AcquisitionRegistry implements Acquirer {
 		}
 	}
 
+	VotingNodes nodes() {
+		return this.nodes;
+	}
+
 	TokenClock tokens() {
 		return this.tokens;
 	}
@@ -142,8 +146,15 @@ public final class AcquisitionRegistry implements Acquirer {
 		LeaseGroup group = this.groups.get(request.leaseTime());
 		QuorumLease lease = group.begin(request.lock(), this.leaseNumbers.getAsLong());
 		acquisition.assignNextToken(lease);
-		return request.queued() ? new QueuedAttempt(acquisition, lease, group, this.messages)
+		return request.queued() ? new QueuedAttempt(acquisition, request, lease, group, this.messages)
 				: new Attempt(acquisition, lease, group);
+	}
+
+	/** Creates an attempt with a new lease number, and with the token of a former one. */
+	Attempt replacement(QueuedAttempt former) {
+		QuorumLease lease = former.group.begin(former.lease.lock(), this.leaseNumbers.getAsLong());
+		lease.propose(former.lease.token(), former.lease.block());
+		return former.replacedFor(lease);
 	}
 
 	void ended(Acquisition acquisition) {

@@ -50,6 +50,8 @@ final class MajorityVote {
 
 	private final long token;
 
+	private final long askedIn;
+
 	private final Vote[] votes;
 
 	/**
@@ -82,6 +84,7 @@ final class MajorityVote {
 	MajorityVote(VotingNodes nodes, long token) {
 		this.nodes = nodes;
 		this.token = token;
+		this.askedIn = nodes.intact().version();
 		this.votes = new Vote[nodes.size()];
 		Arrays.fill(this.votes, Vote.PENDING);
 		this.taken = new Answer.Taken[nodes.size()];
@@ -196,7 +199,53 @@ final class MajorityVote {
 		return IntStream.range(0, this.votes.length).anyMatch((node) -> isGranted(node) && this.taken[node] != null);
 	}
 
-	/** Returns whether a node has refused the token as too far ahead of its clock. */
+	/**
+	 * Returns whether the token is high enough for the queues of at least half of the
+	 * nodes on which the lock is taken. The other nodes may have granted it to waiters
+	 * from further back, which is no reason to give up the place in line.
+	 */
+	boolean isInLine() {
+		int queues = queues();
+		return highestToken() < this.token || (queues > 0 && 2 * queues >= count(Vote.TAKEN));
+	}
+
+	/** Returns whether the nodes that may still pass the lock on complete a quorum. */
+	boolean mayWinFromQueues() {
+		return count(Vote.GRANTED) + queues() >= this.nodes.quorum();
+	}
+
+	/** Counts the nodes on which the lock is taken, and whose queues accept the token. */
+	private int queues() {
+		int count = 0;
+		for (int node = 0; node < this.votes.length; node++) {
+			count += (this.votes[node] == Vote.TAKEN && this.highestTokens[node] < this.token) ? 1 : 0;
+		}
+		return count;
+	}
+
+	/** Returns whether a majority of intact nodes has found the token high enough. */
+	boolean isGrantedByIntactNodes() {
+		return this.nodes.intact().suffice(grantors(), this.askedIn);
+	}
+
+	/** Returns what was known about the intact nodes when the voting round began. */
+	long askedIn() {
+		return this.askedIn;
+	}
+
+	/** Withdraws the grants of the nodes that have lost data, to explain a refusal. */
+	void discountLostData() {
+		for (int node = 0; node < this.votes.length; node++) {
+			if (isGranted(node) && this.nodes.intact().hasLostData(node)) {
+				this.votes[node] = Vote.QUARANTINED;
+				this.details[node] = "it has lost data, so its vote needs the answers of the nodes that are in sync";
+			}
+		}
+	}
+
+	/**
+	 * Returns whether a node has refused the token as too far ahead of its clock.
+	 */
 	boolean isTooFarAhead() {
 		return this.tooFarAhead;
 	}

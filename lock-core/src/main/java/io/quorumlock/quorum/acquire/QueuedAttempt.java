@@ -1,22 +1,55 @@
 package io.quorumlock.quorum.acquire;
 
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import io.quorumlock.NodeVote.Vote;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.NodeMessage;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.session.Session;
+import io.quorumlock.status.NodeOwnerReport.State;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An attempt that waits in the queues of the nodes if the lock is taken. When the holder
  * releases the lock, each node grants it to the next lease in its queue and sends that
  * lease's instance a message.
+ * <p>
+ * A minority of grants only keeps the holder from getting every vote, or other waiters
+ * from winning. The attempt therefore <em>steps aside</em> after a short pause: it
+ * releases them, and another attempt waits with the same token, which is its place in
+ * line. That attempt has a new lease number, so no late release or message can concern
+ * it.
  */
 final class QueuedAttempt extends Attempt {
 
+	/** Added to a holder's remaining time, because nodes count whole milliseconds. */
+	private static final long OVER_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
+	/**
+	 * The backoff steps that a queued attempt skips. It is notified when the lock is
+	 * free, so it asks again only in case the message was lost.
+	 */
+	private static final int HEAD_START = 3;
+
+	private final QuorumRequest request;
+
 	private final NodeMessageDispatcher messages;
+
+	/** The voting round that put the attempt into the queues of the nodes. */
+	private @Nullable MajorityVote inLineAfter;
+
+	private long inLineSince;
+
+	private int pauses;
+
+	/**
+	 * Whether the attempt has waited in line, and has not had to raise its token since.
+	 */
+	private boolean hasPlace;
 
 	/** Whether a node has reported that further leases wait behind this attempt. */
 	private boolean othersWait;
@@ -37,10 +70,19 @@ final class QueuedAttempt extends Attempt {
 	/** How long the last voting round took whose token was too low. */
 	private long roundTripMicros;
 
-	QueuedAttempt(Acquisition acquisition, QuorumLease lease, LeaseGroup group, NodeMessageDispatcher messages) {
+	QueuedAttempt(Acquisition acquisition, QuorumRequest request, QuorumLease lease, LeaseGroup group,
+			NodeMessageDispatcher messages) {
 		super(acquisition, lease, group);
+		this.request = request;
 		this.messages = messages;
 		messages.expect(lease.number(), this);
+	}
+
+	/** Creates the attempt that takes this one's place in line. */
+	QueuedAttempt replacedFor(QuorumLease next) {
+		QueuedAttempt replacement = new QueuedAttempt(this.acquisition, this.request, next, this.group, this.messages);
+		replacement.hasPlace = true;
+		return replacement;
 	}
 
 	@Override
@@ -48,8 +90,29 @@ final class QueuedAttempt extends Attempt {
 		return true;
 	}
 
+	/** A higher token would cost the place in line, or push later waiters out of it. */
+	@Override
+	void repeat() {
+		if (this.votes.isPassedOn() && this.votes.mayWinFromQueues()) {
+			// The messages of the other nodes are on their way
+			waitInLine();
+		}
+		else if (!awaitsVotes()) {
+			super.repeat();
+		}
+	}
+
+	/** Returns whether pending votes may show that the token can stay as it is. */
+	private boolean awaitsVotes() {
+		return this.hasPlace && this.votes.includes(Vote.PENDING);
+	}
+
 	@Override
 	void proposeAgain() {
+		if (this.hasPlace) {
+			keepPlace();
+			return;
+		}
 		boolean isFirst = this.formerHighestToken == 0;
 		long distance = distanceAfterVotingRound();
 		if (!isFirst) {
@@ -61,17 +124,72 @@ final class QueuedAttempt extends Attempt {
 
 	@Override
 	void contended() {
-		if (this.votes.highestToken() >= this.lease.token() && this.votingRoundsLeft > 0) {
+		if (this.votes.isInLine() || this.votingRoundsLeft <= 0) {
+			this.outrun = false;
+			this.formerHighestToken = 0;
+			this.hasPlace |= this.votes.isInLine();
+			waitInLine();
+		}
+		else if (this.hasPlace) {
+			if (!awaitsVotes()) {
+				keepPlace();
+			}
+		}
+		else {
 			// The proposed token was too low for the lease to enter the queues
 			this.acquisition.sawToken(this.votes.highestToken() + Math.max(lead(), distanceAfterVotingRound()));
 			this.outrun = true;
 			this.outrunAt = this.group.thread().nanos();
 			proposeToken();
 		}
+	}
+
+	/**
+	 * Raises the token as little as possible, so that the attempt stays ahead of those
+	 * that came later.
+	 */
+	private void keepPlace() {
+		this.hasPlace = false;
+		this.acquisition
+			.sawToken(this.votes.highestToken() + TokenClock.distanceAtHead(this.acquisition.elapsedNanos()));
+		this.acquisition.assignLowestToken(this.lease);
+		askNodes();
+	}
+
+	private void waitInLine() {
+		long now = this.group.thread().nanos();
+		this.acquisition.cancelPause();
+		if (this.votes != this.inLineAfter) {
+			this.acquisition.conclude(this.votes);
+			this.inLineAfter = this.votes;
+			this.inLineSince = now;
+		}
+		// A late vote must not delay the next voting round, as the other nodes may be
+		// free
+		long nanos = this.votes.includes(Vote.GRANTED) ? this.acquisition.pauseNanos(1)
+				: Math.max(0, untilFree() - (now - this.inLineSince));
+		this.acquisition.after(Math.min(this.acquisition.leftNanos(), nanos), this::endPause);
+	}
+
+	/** Returns the pause in line, which is shorter if the holder's lease ends sooner. */
+	private long untilFree() {
+		long pause = this.acquisition.pauseNanos(this.request.backoffStep(++this.pauses) + HEAD_START);
+		Duration remaining = this.votes.untilFree();
+		boolean sooner = remaining.compareTo(Duration.ZERO) > 0
+				&& remaining.compareTo(Duration.ofNanos(pause - OVER_NANOS)) < 0;
+		return sooner ? remaining.toNanos() + OVER_NANOS : pause;
+	}
+
+	/** If one node has passed the lock on, the messages of the others may be lost. */
+	private void endPause() {
+		if (this.acquisition.leftNanos() <= 0) {
+			fail();
+		}
+		else if (this.votes.includes(Vote.GRANTED) && !this.votes.isPassedOn()) {
+			this.acquisition.stepAside(this);
+		}
 		else {
-			this.outrun = false;
-			this.formerHighestToken = 0;
-			this.acquisition.inLine(this, this.votes);
+			askAgain();
 		}
 	}
 
@@ -115,39 +233,45 @@ final class QueuedAttempt extends Attempt {
 	}
 
 	/**
-	 * Proposes a higher token after a node has dropped this attempt from its queue
-	 * because the token had become too low. It was the attempt's turn, so it takes the
-	 * lowest token that it knows of, which puts it at the head of the queue again. If the
-	 * node has meanwhile granted the lock to a waiter from further back, that token is
-	 * too low as well, and the attempt joins the end of the queue.
+	 * Proposes a higher token after a node has said that the token has become too low for
+	 * its queue. The attempt has been overtaken, so it takes the lowest token that it
+	 * knows of, which puts it at the head of the queue again. An attempt with grants
+	 * waits for its pause, because two of them would keep overtaking each other.
 	 */
 	void passedOver(NodeMessage.Refused message) {
-		if (this.state != State.ASKING || message.token() != this.lease.token()
+		if (this.state != State.ASKING || this.hasGrants || message.token() != this.lease.token()
 				|| !MajorityVote.isCredible(message.highestToken())) {
 			return;
 		}
-		if (this.acquisition.hasWaitTimeLeft()) {
+		if (this.acquisition.leftNanos() > 0) {
 			// Otherwise the attempt may stay out of the queue until its timer fires
 			this.votingRoundsLeft = MAX_VOTING_ROUNDS;
 		}
 		if (this.votingRoundsLeft > 0) {
-			this.acquisition.sawToken(message.highestToken() + distance(message.highestToken(), 0));
+			this.acquisition
+				.sawToken(message.highestToken() + TokenClock.distanceAtHead(this.acquisition.elapsedNanos()));
 			this.acquisition.assignLowestToken(this.lease);
 			askNodes();
 		}
 	}
 
 	/** Starts another voting round, because a message with a grant may have been lost. */
-	void askAgain() {
-		if (this.state != State.ASKING) {
-			return;
-		}
+	private void askAgain() {
 		this.votingRoundsLeft = MAX_VOTING_ROUNDS;
-		if (this.votes.highestToken() >= this.lease.token() || hasOtherSessions()) {
-			proposeToken();
+		if (!this.votes.isInLine() || hasOtherSessions()) {
+			raiseToken();
 		}
 		else {
 			askNodes();
+		}
+	}
+
+	private void raiseToken() {
+		if (this.hasPlace) {
+			keepPlace();
+		}
+		else {
+			proposeToken();
 		}
 	}
 

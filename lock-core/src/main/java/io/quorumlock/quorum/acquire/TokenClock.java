@@ -24,6 +24,9 @@ final class TokenClock {
 	/** Over how many tokens the waiters spread while the clock cannot order them. */
 	private static final long LINE_LENGTH = 256;
 
+	/** Over how many tokens the waiters spread that return to the head of the line. */
+	private static final long HEAD_LENGTH = 64;
+
 	private final Ticker ticker;
 
 	private long last;
@@ -66,6 +69,15 @@ final class TokenClock {
 		long now = this.ticker.wallMicros();
 		long room = now + MAX_LEAD_MICROS - highestToken;
 		return Math.max(0, Math.min(micros, room));
+	}
+
+	/**
+	 * Returns how far above a lock's highest token a waiter returns to the line after it
+	 * was overtaken. Of several such waiters, the one that has waited longest comes
+	 * first.
+	 */
+	static long distanceAtHead(long waitedNanos) {
+		return Math.max(0, HEAD_LENGTH - Math.round(4 * Math.log1p(waitedNanos / 1e6)));
 	}
 
 	/**

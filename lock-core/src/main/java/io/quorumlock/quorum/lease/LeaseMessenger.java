@@ -5,7 +5,6 @@ import java.util.function.Function;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
-import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.link.CombinedAnswer;
 import io.quorumlock.quorum.link.NodeResultCollector;
 import io.quorumlock.quorum.link.QuorumWait;
@@ -29,24 +28,6 @@ public final class LeaseMessenger {
 		List<String> asked = lease.names();
 		for (int i = 0; i < asked.size(); i++) {
 			nodes.link(node).send(question.apply(asked.get(i)), whole.reply(i));
-		}
-	}
-
-	/** Sends an operation that only the owner may send to each node that may hold it. */
-	static void askOwner(QuorumLease lease, int nameIndex, Function<Owner, Operation> question,
-			NodeResultCollector<Answer> poll) {
-		VotingNodes nodes = lease.group().nodes();
-		QuorumWait wait = nodes.quorumWait();
-		for (int node = 0; node < nodes.size(); node++) {
-			int index = node;
-			Session session = lease.heldUnder(node);
-			if (session == null) {
-				poll.add(node, new Answer.NotSent("it has not granted the lease"));
-			}
-			else {
-				Owner owner = new Owner(session.id(), lease.number(), lease.names().get(nameIndex));
-				wait.send(node, question.apply(owner), (answer) -> poll.add(index, answer));
-			}
 		}
 	}
 
@@ -104,10 +85,6 @@ public final class LeaseMessenger {
 					.release(node, session, lease.number(), owed.get(i), wait.expect(node, whole.reply(i)));
 			}
 		}
-	}
-
-	/** The owner of a lock as one node knows it. The name is that of one key. */
-	record Owner(SessionId session, long lease, String name) {
 	}
 
 }

@@ -50,6 +50,11 @@ final class NodeCondition {
 	/** When the last answer came, on the monotonic clock. */
 	private long answeredAt;
 
+	/** Whether the node has missed an answer, and has answered nothing since. */
+	private boolean isAbsent;
+
+	private long absentSince;
+
 	NodeCondition(LeaseNode node, LinkSettings settings, Ticker ticker, FailureDetector failureDetector) {
 		this.node = node;
 		this.settings = settings;
@@ -78,6 +83,22 @@ final class NodeCondition {
 	/** Returns when the last answer came, on the monotonic clock. */
 	long answeredAt() {
 		return this.answeredAt;
+	}
+
+	/**
+	 * Returns for how long the node has been silent or without a connection, or zero if
+	 * it has missed no answer. Only an answer ends that time, and a new connection does
+	 * not.
+	 */
+	long absentNanos() {
+		return this.isAbsent ? this.ticker.nanos() - this.absentSince : 0;
+	}
+
+	private void absentFor(long nanos) {
+		if (!this.isAbsent) {
+			this.isAbsent = true;
+			this.absentSince = this.ticker.nanos() - nanos;
+		}
 	}
 
 	/** Returns whether the connection was idle so long that it may have been dropped. */
@@ -152,11 +173,13 @@ final class NodeCondition {
 	void heard(long latencyNanos, long now) {
 		this.latencyNanos = latencyNanos;
 		this.answeredAt = now;
+		this.isAbsent = false;
 		this.failureDetector.ended();
 	}
 
 	/** Records that the node has not answered anything for the given time. */
 	void silentFor(long nanos) {
+		absentFor(nanos);
 		this.failureDetector.began(nanos);
 	}
 
@@ -185,12 +208,14 @@ final class NodeCondition {
 
 	/** Counts an exchange that the store has reported as failed. */
 	void unanswered(BatchExchange exchange, String reason) {
+		absentFor(0);
 		this.failureDetector.failed(reason);
 		blame(exchange, reason);
 	}
 
 	/** Counts a batch that was not sent. It costs nothing, so the breaker ignores it. */
 	void notSent(BatchExchange exchange) {
+		absentFor(0);
 		excuse(exchange, this.skipped);
 	}
 

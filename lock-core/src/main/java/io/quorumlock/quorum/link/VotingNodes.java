@@ -3,11 +3,13 @@ package io.quorumlock.quorum.link;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.IntStream;
 
 import io.quorumlock.NodeVote;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import io.quorumlock.time.DefaultTimes;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Entropy;
 
@@ -18,11 +20,15 @@ import io.quorumlock.time.Entropy;
  * @param quorum how many nodes must grant a lease
  * @param guard knows which nodes are in quarantine
  * @param servers knows the nodes for which other instances use other servers
+ * @param intact knows which nodes have lost saved state
  * @param thread the engine thread
  * @param answerTimeoutNanos how long a request waits for slow nodes on which it depends
  */
 public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, ServerAgreement servers,
-		EngineThread thread, long answerTimeoutNanos) {
+		IntactNodes intact, EngineThread thread, long answerTimeoutNanos) {
+
+	/** How long an instance may need to notice that a node is back. */
+	private static final long RETURN_NANOS = 2 * DefaultTimes.LONGEST_RECONNECT_PAUSE.toNanos();
 
 	/**
 	 * Creates the voters, and tells each link how to find out whether the other nodes can
@@ -34,7 +40,8 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 		Duration guard = settings.restartGuard();
 		VotingNodes nodes = new VotingNodes(links, settings.quorum(),
 				new RestartGuard(links, guard, thread.ticker(), thread.timers(), events),
-				new ServerAgreement(connections, links, settings.instanceId(), guard, rules, thread, entropy), thread,
+				new ServerAgreement(connections, links, settings.instanceId(), guard, rules, thread, entropy),
+				new IntactNodes(links.size()), thread,
 				Math.max(settings.storeTimeout().toNanos(), settings.nodeTimeout().toNanos()));
 		for (int i = 0; i < links.size(); i++) {
 			int node = i;
@@ -46,9 +53,23 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 	private boolean isReplaceable(int node) {
 		int prompt = 0;
 		for (int other = 0; other < size(); other++) {
-			prompt += (other != node && link(other).isPrompt() && !abstains(other)) ? 1 : 0;
+			prompt |= (other != node && link(other).isPrompt() && !abstains(other)) ? 1 << other : 0;
 		}
-		return prompt >= this.quorum;
+		return Integer.bitCount(prompt) >= this.quorum && this.intact.canSpare(node, prompt);
+	}
+
+	/**
+	 * Returns whether the quorum has only just been lost. An operator may have stopped
+	 * one node because another is back, which this instance is about to notice.
+	 */
+	public boolean hasJustLostQuorum() {
+		return size() > 1 && IntStream.range(0, size())
+			.filter((node) -> !abstains(node) && hasAnsweredLately(node))
+			.count() >= this.quorum;
+	}
+
+	boolean hasAnsweredLately(int node) {
+		return link(node).absentNanos() < RETURN_NANOS;
 	}
 
 	/** Starts a request that waits for slow nodes if its outcome depends on them. */

@@ -38,6 +38,9 @@ public final class StateSync {
 	/** How long a claim lasts. It outlasts a check in which a node does not answer. */
 	private static final long CLAIM_MILLIS = TimeUnit.NANOSECONDS.toMillis(2 * SyncRequester.TIMEOUT_NANOS);
 
+	/** The shortest pause between two readings that waiting callers cause. */
+	private static final long READING_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
 	private static final int NO_CLAIM = -1;
 
 	private final List<? extends LeaseNode> connections;
@@ -74,6 +77,8 @@ public final class StateSync {
 
 	private boolean isChecking;
 
+	private boolean hasJustRead;
+
 	private boolean isClosed;
 
 	/** Creates the part, which begins with {@link #start()}. */
@@ -97,8 +102,10 @@ public final class StateSync {
 		if (!this.applies) {
 			return;
 		}
+		this.tracker.start();
+		this.nodes.intact().readAgainWith(this::readAgain);
 		this.nodes.guard().onStatus((status, node) -> {
-			this.tracker.heard(node, status.incarnation());
+			this.tracker.heard(node, status);
 			checkSoonIfNeeded();
 		});
 		this.nodes.servers().onContestChanged(() -> {
@@ -118,7 +125,7 @@ public final class StateSync {
 	 */
 	public void connected(int node) {
 		if (this.applies) {
-			this.nodes.link(node).send(new SyncOperation.ReadRecord(this.namespace), (answer) -> read(node, answer));
+			readRecord(node);
 		}
 		else if (this.connections.get(node) instanceof SyncableNode) {
 			this.nodes.link(node).send(new SyncOperation.WriteRecord(this.namespace, ""), (answer) -> {
@@ -127,8 +134,8 @@ public final class StateSync {
 	}
 
 	/**
-	 * Returns the request with which a health check reads a node's record too, or
-	 * {@code null} unless the store is a Redis quorum.
+	 * Returns the request with which a health check or a query reads a node's record too,
+	 * or {@code null} unless the store is a Redis quorum.
 	 */
 	public @Nullable NodeRequest queryForRecord(int node) {
 		return this.applies
@@ -171,6 +178,19 @@ public final class StateSync {
 			this.tracker.read(node, answer);
 			checkSoonIfNeeded();
 		}
+	}
+
+	/** Reads the records out of turn, because callers wait for an intact node. */
+	private void readAgain() {
+		if (!this.hasJustRead) {
+			this.hasJustRead = true;
+			this.nodes.thread().schedule(READING_PAUSE_NANOS, () -> this.hasJustRead = false);
+			IntStream.range(0, this.nodes.size()).forEach(this::readRecord);
+		}
+	}
+
+	private void readRecord(int node) {
+		this.nodes.link(node).send(new SyncOperation.ReadRecord(this.namespace), (answer) -> read(node, answer));
 	}
 
 	private void checkSoonIfNeeded() {

@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.set.PeerNodeSet;
@@ -20,6 +21,24 @@ public class SyncRules {
 	boolean isInSync(NodeReading node, SyncView view) {
 		SyncMark mark = view.latestMark();
 		return describes(mark, view) && node.mark().equals(mark) && mark.hasIncarnation(node.incarnation());
+	}
+
+	/**
+	 * Returns whether a mark is in force that does not name the node's incarnation. Reads
+	 * and tokens then need the answers of a majority of other nodes.
+	 */
+	boolean hasLostData(NodeReading node, SyncView view) {
+		SyncMark mark = view.latestMark();
+		return describes(mark, view) && !mark.hasIncarnation(node.incarnation());
+	}
+
+	/**
+	 * Returns for how much longer a node refuses tokens that the other nodes accept. Its
+	 * token floor lies at the end of a whole quarantine, even if a roll call has ended
+	 * that early.
+	 */
+	long floorAheadMicros(Answer.VotingStatus status) {
+		return status.incarnation() + TimeUnit.MILLISECONDS.toMicros(status.guardMillis()) - status.nodeMicros();
 	}
 
 	/**

@@ -15,6 +15,7 @@ import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.VotingNodes;
 import io.quorumlock.status.NodeSyncStatus;
+import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +32,14 @@ final class SyncTracker {
 
 	private final SyncLog log;
 
+	private final LossTracker losses;
+
 	private final long longestSaveMicros;
+
+	/**
+	 * The nodes whose token floors are ahead, each with the timer for the end of that.
+	 */
+	private final Map<Integer, Timers.Timer> floors = new HashMap<>();
 
 	/** The readings of the nodes that answer, by their indexes. */
 	private final SortedMap<Integer, NodeReading> readings = new TreeMap<>();
@@ -55,8 +63,13 @@ final class SyncTracker {
 		this.names = nodes.links().stream().map(NodeLink::name).toList();
 		this.rules = rules;
 		this.log = log;
+		this.losses = new LossTracker(nodes, this.names, rules);
 		this.longestSaveMicros = Math.min(TimeUnit.NANOSECONDS.toMicros(nodes.answerTimeoutNanos()),
 				TimeUnit.MILLISECONDS.toMicros(nodes.guard().statusQuery().guardMillis()));
+	}
+
+	void start() {
+		this.losses.expectRecords();
 	}
 
 	/**
@@ -103,8 +116,10 @@ final class SyncTracker {
 	/** Notes the outcome of reading a node's record. */
 	void read(int node, Answer answer) {
 		if (answer instanceof Answer.SyncStatus found) {
-			this.readings.put(node, new NodeReading(node, found.incarnation(),
-					this.rules.isSettled(found, this.longestSaveMicros), SyncRecord.read(found.text())));
+			NodeReading reading = new NodeReading(node, found.incarnation(),
+					this.rules.isSettled(found, this.longestSaveMicros), SyncRecord.read(found.text()));
+			this.readings.put(node, reading);
+			this.losses.read(reading);
 		}
 		else {
 			this.readings.remove(node);
@@ -113,13 +128,34 @@ final class SyncTracker {
 		publish();
 	}
 
-	/** Notes the incarnation that a node has reported with its status. */
-	void heard(int node, long incarnation) {
+	/** Notes the incarnation and the token floor that a node's status shows. */
+	void heard(int node, Answer.VotingStatus status) {
+		boolean hasChanged = noteFloor(node, this.rules.floorAheadMicros(status));
 		NodeReading former = this.readings.get(node);
-		if (former == null || former.incarnation() != incarnation) {
-			this.readings.put(node, new NodeReading(node, incarnation, false, SyncRecord.NONE));
+		if (former == null || former.incarnation() != status.incarnation()) {
+			NodeReading reading = new NodeReading(node, status.incarnation(), false, SyncRecord.NONE);
+			this.readings.put(node, reading);
+			this.losses.heard(reading);
+			hasChanged = true;
+		}
+		if (hasChanged) {
 			publish();
 		}
+	}
+
+	/** Returns whether the floor has begun or ceased to be ahead. */
+	private boolean noteFloor(int node, long aheadMicros) {
+		Timers.Timer former = this.floors.remove(node);
+		if (former != null) {
+			former.cancel();
+		}
+		if (aheadMicros > 0) {
+			this.floors.put(node, this.nodes.thread().schedule(TimeUnit.MICROSECONDS.toNanos(aheadMicros), () -> {
+				this.floors.remove(node);
+				publish();
+			}));
+		}
+		return (former != null) != (aheadMicros > 0);
 	}
 
 	void compare(PeerNodeSet self, List<PeerNodeSet> others) {
@@ -173,7 +209,11 @@ final class SyncTracker {
 		if (this.dissenter != null) {
 			return "waiting until instance " + this.dissenter + " has the same lock.nodes and lock.quorum as this one";
 		}
-		return (!this.doubtsMark && this.rules.isInSync(node, view)) ? "" : this.log.obstacle(view);
+		if (this.doubtsMark || !this.rules.isInSync(node, view)) {
+			return this.log.obstacle(view);
+		}
+		return this.floors.containsKey(node.node())
+				? "waiting until the node grants every lock again, one lock.restart-guard after its restart" : "";
 	}
 
 }

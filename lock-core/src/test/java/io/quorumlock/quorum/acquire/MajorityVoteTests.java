@@ -7,6 +7,7 @@ import java.util.List;
 
 import io.quorumlock.node.Answer;
 import io.quorumlock.quorum.acquire.MajorityVote.Verdict;
+import io.quorumlock.quorum.link.IntactNodes;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.RestartGuard;
 import io.quorumlock.quorum.link.ServerAgreement;
@@ -67,7 +68,7 @@ class MajorityVoteTests {
 		List<NodeLink> links = Collections.nCopies(answers.size(), null);
 		VotingNodes nodes = new VotingNodes(links, quorum, new RestartGuard(links, Duration.ZERO, null, null, null),
 				new ServerAgreement(List.of(), links, "client", Duration.ZERO, new ServerAgreementRules(), null, null),
-				null, 0);
+				new IntactNodes(links.size()), null, 0);
 		return MajorityVote.ofQuery(nodes, answers);
 	}
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.quorumlock.LockName;
+import io.quorumlock.quorum.link.IntactNodes;
 import io.quorumlock.quorum.link.LinkSettings;
 import io.quorumlock.quorum.link.NodeLink;
 import io.quorumlock.quorum.link.RestartGuard;
@@ -126,7 +127,7 @@ class QuorumLeaseTests {
 				new RestartGuard(links, Duration.ZERO, process.clock(), process, (event) -> {
 				}), new ServerAgreement(List.of(), links, "client", Duration.ZERO, new ServerAgreementRules(), thread,
 						process),
-				thread, 0);
+				new IntactNodes(NODES), thread, 0);
 		QuorumSettings settings = QuorumSettings.defaults("test", "client", nodes.quorum());
 		RollCall rollCall = new RollCall(nodes,
 				new RollCallSettings(Duration.ZERO, settings.drift(), new RollCallRules()), null, null, process);

@@ -95,8 +95,13 @@ public final class BatchCodec {
 			encode(check.asAcquire(), arguments);
 		}
 		else if (operation instanceof Operation.Regrant regrant) {
-			add(arguments, regrant.strict() ? "k" : "g", regrant.session().reveal(), regrant.lease(), regrant.name(),
-					regrant.token(), regrant.highestToken());
+			String letter = switch (regrant.mode()) {
+				case PLAIN -> "g";
+				case STRICT -> "k";
+				case QUEUED -> "j";
+			};
+			add(arguments, letter, regrant.session().reveal(), regrant.lease(), regrant.name(), regrant.token(),
+					regrant.highestToken());
 		}
 		else if (operation instanceof Operation.Release release) {
 			add(arguments, "x", release.session().reveal(), release.lease(), release.name());
@@ -185,7 +190,8 @@ public final class BatchCodec {
 			return isVote(answer) || answer instanceof Answer.Ahead;
 		}
 		if (operation instanceof Operation.Regrant regrant) {
-			return isVote(answer) && (regrant.strict() || !(answer instanceof Answer.Stale));
+			return isVote(answer)
+					&& (regrant.mode() == Operation.Regrant.Mode.STRICT || !(answer instanceof Answer.Stale));
 		}
 		if (operation instanceof Operation.QueryOwner) {
 			return answer instanceof Answer.Taken || answer instanceof Answer.Free

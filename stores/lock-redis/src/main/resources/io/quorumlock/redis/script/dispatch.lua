@@ -10,7 +10,7 @@
 
 -- Two tables instead of one for each operation, as they are also created again for each batch.
 local operations = { a = acquire, x = release, o = open, r = renew }
-local arguments = { h = 2, b = 10, o = 4, r = 2, c = 1, a = 6, g = 5, k = 5, x = 3, l = 1, n = 2, y = 4, s = 8,
+local arguments = { h = 2, b = 10, o = 4, r = 2, c = 1, a = 6, g = 5, k = 5, j = 5, x = 3, l = 1, n = 2, y = 4, s = 8,
 	t = 2, m = 4, p = 2, w = 4, z = 0, d = 5, R = 1, W = 2, C = 3, S = 2, F = 1, M = 3 }
 
 -- Runs one operation. An error, such as a value that is not ours, is the answer to this operation only: otherwise the

@@ -126,6 +126,9 @@ local function acquire(id, lease, name, token, fence, waits)
 		waiters = queue_rules().without(waiters, id, lease)
 	end
 	local new = redis.call('HSET', key, 'n:' .. name, granted(fence, token, lease, id, waiters)) == 1
+	if waiters ~= '' and is_owner(record, id, lease) then
+		queue_rules().tell_overtaken(waiters, fence)
+	end
 	-- As often as names are added
 	if new and (asked + now) % names_per_sweep == 0 then
 		sweep()

@@ -1,6 +1,10 @@
 -- A part of lease-node.lua: the queue of the leases that wait for a name, and the grant to the next of them. The queue
 -- is stored in the record of the name; see names.lua.
 local function queue_rules()
+	-- Takes the place of the token in the line of a holder that lacks this node's vote, whose token takes the place of the
+	-- fence. It sorts ahead of all others, and earlier versions drop it as too low.
+	local holder = 1
+
 	-- Messages are hints: locks also work if the user may not publish.
 	local function tell(reply_channel, message)
 		redis.pcall('PUBLISH', key .. ':channel:' .. reply_channel, message)
@@ -96,17 +100,42 @@ local function queue_rules()
 		end
 	end
 
+	-- If the queue is full, its last waiter has to ask again.
+	local function enqueue_holder(id, lease, name, token, record)
+		local found = others(record.waiters, id, lease)
+		found[#found + 1] = { session = id, lease = lease, token = holder, fence = token }
+		table.sort(found, earlier)
+		found[33] = nil
+		redis.pcall('HSET', key, 'n:' .. name, with(record, lines(found, 1)))
+	end
+
+	-- Tells the waiters whose tokens have become too low, because the owner has raised its token. They can then return to the
+	-- head of the queue before its release.
+	local function tell_overtaken(waiters, fence)
+		for _, each in ipairs(others(waiters)) do
+			local asker = each.token <= tonumber(fence) and each.token ~= holder and session(each.session)
+			if asker then
+				tell(asker.reply_channel, 'refused ' .. each.lease .. ' ' .. text(each.token) .. ' ' .. fence)
+			end
+		end
+	end
+
 	-- Gives a released name to the first waiter that is alive, listens and has a token above the fence. The session of an
-	-- instance that has died lives on for a while, but its connection is gone.
+	-- instance that has died lives on for a while, but its connection is gone. A holder needs no message.
 	local function grant_to_next(name, record)
 		local found = others(record.waiters, record.session, record.lease)
 		local highest = number(record.fence)
 		for i, each in ipairs(found) do
 			local asker = session(each.session)
 			local message = each.lease .. ' ' .. text(each.token) .. ' '
-			if asker and each.token <= highest then
+			if asker and each.token ~= holder and each.token <= highest then
 				tell(asker.reply_channel, 'refused ' .. message .. record.fence)
 			elseif asker and listens(asker.reply_channel) then
+				if each.token == holder then
+					local fence = text(math.max(highest, number(each.fence)))
+					put('n:' .. name, granted(fence, each.fence, each.lease, each.session, lines(found, i + 1)))
+					return
+				end
 				put('n:' .. name, granted(each.fence, text(each.token), each.lease, each.session, lines(found, i + 1)))
 				tell(asker.reply_channel, 'granted ' .. message .. (living(found, i + 1)[1] and '1' or '0'))
 				return
@@ -115,6 +144,6 @@ local function queue_rules()
 		put('n:' .. name, record.fence)
 	end
 
-	return { enqueue = enqueue, grant_to_next = grant_to_next, leave = leave, without = without, others = others,
-		living = living }
+	return { enqueue = enqueue, enqueue_holder = enqueue_holder, grant_to_next = grant_to_next, leave = leave,
+		without = without, others = others, living = living, tell_overtaken = tell_overtaken, holder = holder }
 end

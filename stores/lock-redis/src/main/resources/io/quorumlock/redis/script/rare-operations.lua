@@ -10,19 +10,22 @@ local function rare_operations()
 		return 'O'
 	end
 
-	local function regrant(id, lease, name, token, fence, is_strict)
+	local function regrant(id, lease, name, token, fence, mode)
 		number(token)
 		number(fence)
 		if not asking(id) then
 			return quarantined() or 'N'
 		end
 		local record = known(name)
-		if is_strict and record.token ~= token and number(record.fence) >= number(token) then
+		if mode == 'strict' and record.token ~= token and number(record.fence) >= number(token) then
 			return 'S ' .. record.fence
 		end
 		-- An owner with the same token is the same lease, under a session that was replaced, or got too few votes.
 		local refusal = not is_owner(record, id, lease) and record.token ~= token and taken(name, record)
 		if refusal then
+			if mode == 'queued' then
+				queue_rules().enqueue_holder(id, lease, name, token, record)
+			end
 			return refusal
 		end
 		-- Neither the fence nor a quarantine is in the way: a lease that a quorum holds has no rival. A higher fence was
@@ -33,7 +36,11 @@ local function rare_operations()
 	end
 
 	local function regrant_strictly(id, lease, name, token, fence)
-		return regrant(id, lease, name, token, fence, true)
+		return regrant(id, lease, name, token, fence, 'strict')
+	end
+
+	local function regrant_or_enqueue(id, lease, name, token, fence)
+		return regrant(id, lease, name, token, fence, 'queued')
 	end
 
 	local function query_owner(name)
@@ -61,8 +68,10 @@ local function rare_operations()
 			if owner then
 				local line = { word(name), word(owner.holder), record.token, text(owner.last - millis) }
 				for _, each in ipairs(queue.living(queue.others(record.waiters), 1)) do
-					line[#line + 1] = word(session(each.session).holder)
-					line[#line + 1] = text(each.token)
+					if each.token ~= queue.holder then
+						line[#line + 1] = word(session(each.session).holder)
+						line[#line + 1] = text(each.token)
+					end
 				end
 				lines[#lines + 1] = table.concat(line, ' ')
 			end
@@ -124,6 +133,6 @@ local function rare_operations()
 		return 'O'
 	end
 
-	return { c = close, g = regrant, k = regrant_strictly, l = query_owner, n = list_held, y = yield_name, s = save_value,
-		t = query_value, m = read_value, p = announce }
+	return { c = close, g = regrant, k = regrant_strictly, j = regrant_or_enqueue, l = query_owner, n = list_held,
+		y = yield_name, s = save_value, t = query_value, m = read_value, p = announce }
 end

@@ -307,7 +307,8 @@ class LeaseScriptTests extends OnVotingServer {
 		run(1, OPEN, new Operation.Open(former, 60_000, "former", "replies"),
 				new Operation.Regrant(former, 1, "n", 5, 14), new Operation.Close(former));
 
-		assertThat(run(1, new Operation.Regrant(ANN, 1, "n", token, token, true))).containsExactly(answer);
+		assertThat(run(1, new Operation.Regrant(ANN, 1, "n", token, token, Operation.Regrant.Mode.STRICT)))
+			.containsExactly(answer);
 	}
 
 	@Test
