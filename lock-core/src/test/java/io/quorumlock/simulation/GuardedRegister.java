@@ -21,6 +21,10 @@ final class GuardedRegister {
 		return true;
 	}
 
+	long highest() {
+		return this.highest;
+	}
+
 	long accepted() {
 		return this.accepted;
 	}

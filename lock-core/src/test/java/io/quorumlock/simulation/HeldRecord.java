@@ -95,6 +95,12 @@ final class HeldRecord {
 		return this.endsAt;
 	}
 
+	/** Returns the true time until the monotonic clock reaches the deadline. */
+	long monotonicNanosLeft() {
+		SimulatedClock clock = this.process.clock();
+		return clock.trueNanos(Math.max(0, EngineAccess.deadline(this.lease).nanos() - clock.nanos()));
+	}
+
 	/** The deadline has passed, whether or not the holder has noticed. */
 	void pass() {
 		this.passedDeadline = this.deadline;

@@ -1,6 +1,7 @@
 package io.quorumlock.simulation;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 
@@ -18,8 +19,8 @@ import io.quorumlock.simulation.NamedQuorum.Server;
  * {@link MovingServerOracle}, it checks that instances which stay on different servers
  * report a conflict (M2), and that all nodes vote again once the names are right (M3).
  * <p>
- * At most one link or one further server fails at a time, so that any two instances read
- * one other node, as the guarantees require.
+ * One name moves at a time, and only so many links or further servers fail at once that
+ * any two instances read one other node (guarantees.adoc#one-name).
  */
 final class MovingServerHistory {
 
@@ -46,6 +47,9 @@ final class MovingServerHistory {
 	private long healedAt;
 
 	private long wholeAt;
+
+	/** When each of the present outages of a link or a server ends. */
+	private final List<Long> outages = new ArrayList<>();
 
 	MovingServerHistory(Plan plan, MovingServerHistories variant, Trace trace) {
 		this.plan = plan;
@@ -98,6 +102,7 @@ final class MovingServerHistory {
 			disturb(this.random.nextLong((this.random.nextBoolean() ? 1 : 3) * GUARD.toNanos()));
 		}
 		this.world.runUntil(Math.max(this.healedAt, this.wholeAt));
+		// This check waits for a guard, which would leave out the moves that end sooner
 		if (this.random.nextBoolean()) {
 			requireConflict();
 		}
@@ -136,18 +141,20 @@ final class MovingServerHistory {
 		long nanos = this.random.nextLong((this.random.nextBoolean() ? 1 : 3) * GUARD.toNanos());
 		int other = this.random.nextInt(this.plan.nodes());
 		NamedConnection connection = instance.connections().get(other);
-		boolean isWhole = this.world.now() >= this.wholeAt;
 		this.world.note(() -> "%s strikes %s and node %d".formatted(fault, instance.process(), other));
 		switch (fault) {
 			case DELAY -> stumble(() -> connection.nextDelay = this.random.nextLong(SECOND));
 			case LOSS -> stumble(() -> connection.lostRequests = 1);
 			case RESET -> connection.lose(MILLI);
 			case PAUSE -> pause(instance, nanos);
-			case CUT -> outage(isWhole, nanos, () -> connection.cut(true), () -> connection.cut(false));
+			case CUT -> outage(nanos, () -> connection.cut(true), () -> connection.cut(false));
 			case NODE_CRASH -> {
 				Server server = this.fleet.addresses.get(other);
-				outage(isWhole && other != this.node, nanos, () -> this.fleet.crash(server, noticedAfter()),
-						() -> server.restart(this.random.nextBoolean()));
+				// The crash of a server whose name moves is a step of the move
+				if (other != this.node && !server.host.isDown()) {
+					outage(nanos, () -> this.fleet.crash(server, noticedAfter()),
+							() -> server.restart(this.random.nextBoolean()));
+				}
 			}
 			case KILL, CLOSE -> replace(instance, fault == Fault.KILL);
 			default -> {
@@ -157,16 +164,23 @@ final class MovingServerHistory {
 
 	/** A link that delays or loses a request cannot be read at that moment either. */
 	private void stumble(Runnable fault) {
-		outage(this.world.now() >= this.wholeAt, 0, fault, () -> {
+		outage(0, fault, () -> {
 		});
 	}
 
-	private void outage(boolean isAllowed, long nanos, Runnable begin, Runnable end) {
-		if (isAllowed) {
+	/**
+	 * Begins an outage, unless it could take the last other node that two instances both
+	 * reach (guarantees.adoc#one-name).
+	 */
+	private void outage(long nanos, Runnable begin, Runnable end) {
+		this.outages.removeIf((endsAt) -> endsAt <= this.world.now());
+		if (this.outages.size() < this.plan.nodes() - 2) {
 			begin.run();
 			this.world.schedule(nanos, end);
 			// The instances need some time to notice the outage, and to connect again
-			this.wholeAt = this.world.now() + nanos + 3 * SECOND;
+			long endsAt = this.world.now() + nanos + 3 * SECOND;
+			this.outages.add(endsAt);
+			this.wholeAt = Math.max(this.wholeAt, endsAt);
 		}
 	}
 
@@ -233,8 +247,7 @@ final class MovingServerHistory {
 		}
 		for (int name = 0; name < this.plan.names(); name++) {
 			LockName lock = new LockName("name" + name, List.of(), LockScope.GLOBAL);
-			// An application takes its first lock when it has started
-			instance.process().schedule(50 * MILLI, () -> work(instance, lock));
+			instance.process().execute(() -> work(instance, lock));
 		}
 	}
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LockName;
 import io.quorumlock.node.RedisProcess;
 import io.quorumlock.quorum.engine.EngineAccess;
 import io.quorumlock.quorum.lease.VoteAccess;
@@ -16,6 +17,7 @@ import io.quorumlock.simulation.NamedQuorum.Server;
  * Checks a {@link NamedQuorum}:
  * <ul>
  * <li>I1: no two leases on one name are held.
+ * <li>I2: the tokens of a name rise.
  * <li>I16: no lease is won with the vote of one process while another lease counts the
  * vote with which it was won from another process, as the same node.
  * <li>M1: nothing is copied to a server while a running instance stays on another one.
@@ -26,6 +28,9 @@ final class MovingServerOracle {
 	private final NamedQuorum fleet;
 
 	private final List<Holding> holdings = new ArrayList<>();
+
+	/** The token of the last holder of each lock. */
+	private final Map<LockName, Long> tokens = new HashMap<>();
 
 	/** Since when each instance has been running without a fault. */
 	private final Map<Instance, Long> calmSince = new HashMap<>();
@@ -46,11 +51,17 @@ final class MovingServerOracle {
 				throw new Violation("I1", "%s and %s both hold %s".formatted(other, won, lease.lock()));
 			}
 			for (RedisProcess counted : votes(other.instance(), other.lease())) {
+				// guarantees.adoc#one-name speaks of new grants: a holder that has moved
+				// registers its locks on the new server at once
 				if (other.wonWith().contains(counted)
 						&& won.wonWith().stream().anyMatch((vote) -> differ(vote, counted))) {
 					throw new Violation("I16", "%s has won while %s counts %s".formatted(won, other, counted));
 				}
 			}
+		}
+		Long former = this.tokens.put(lease.lock(), lease.fencingToken().value());
+		if (former != null && former >= lease.fencingToken().value()) {
+			throw new Violation("I2", "%s has won %s after the token %d".formatted(won, lease, former));
 		}
 		this.holdings.add(won);
 	}
@@ -74,6 +85,7 @@ final class MovingServerOracle {
 
 	/**
 	 * Returns whether an instance has been on a server for so long that all must know.
+	 * The others cannot hear of an instance that is paused (guarantees.adoc#one-name).
 	 */
 	boolean stays(Instance instance, int node) {
 		long since = Math.max(instance.connections().get(node).connectedAt, this.calmSince.getOrDefault(instance, 0L));

@@ -1,6 +1,5 @@
 package io.quorumlock.simulation;
 
-import java.time.Duration;
 import java.util.SplittableRandom;
 
 import io.quorumlock.quorum.engine.WithRollCall;
@@ -42,17 +41,12 @@ public class ReadWriteHistories extends WithRollCall {
 	}
 
 	@Override
-	public Duration longestNeglect(Plan plan) {
-		return hasRollCall(plan) ? super.longestNeglect(plan) : plan.longestNeglect();
-	}
-
-	@Override
 	protected ReadWriteRules readWriteRules() {
 		return new CrowdedReaderSlots();
 	}
 
 	private static boolean hasRollCall(Plan plan) {
-		return !isCalm(plan.seed()) && Math.floorMod(plan.seed(), 8) < 4;
+		return Math.floorMod(plan.seed(), 8) < 4;
 	}
 
 }

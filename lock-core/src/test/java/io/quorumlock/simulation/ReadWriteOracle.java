@@ -58,7 +58,10 @@ final class ReadWriteOracle {
 		this.oracle = oracle;
 	}
 
-	/** Returns whether all nodes and instances work all the time. */
+	/**
+	 * Returns whether all nodes and instances work all the time. Otherwise, calls may
+	 * fail and leases may be lost (guarantees.adoc#failures).
+	 */
 	boolean isCalm() {
 		return EnumSet.of(Fault.DRIFT, Fault.SKEW, Fault.DEAFNESS).containsAll(this.plan.faults());
 	}
@@ -73,7 +76,7 @@ final class ReadWriteOracle {
 				: this.oracle.granted(lease, question.process(), question.highestToken()), new AtomicInteger());
 		this.world.note(() -> "granted as %s: %s to %s".formatted(access, lease, question.process()));
 		lease.onLost(() -> lost(hold));
-		if (this.plan.isCovered() && hold.isHeld()) {
+		if (this.oracle.conditions().isExclusive() && hold.isHeld()) {
 			this.open.stream().filter(Hold::isHeld).forEach((other) -> requireCompatible(hold, other));
 			if (access == LockAccess.EXCLUSIVE) {
 				requireTokenAboveReaders(lease);
@@ -94,6 +97,8 @@ final class ReadWriteOracle {
 			throw new Violation("W1", "%s was granted as %s while %s held it as %s".formatted(hold.lease(), access,
 					other.question().process(), others));
 		}
+		// guarantees.adoc#guarantees: a plain holder and a reader are not promised to
+		// exclude each other, so W3 checks only that the reader notices the holder soon
 		if (isCalm() && access == LockAccess.SHARED && others == LockAccess.PLAIN
 				&& this.world.now() - other.since() > 550 * MILLI) {
 			throw new Violation("W3", hold.lease() + " was granted to a reader beside a plain holder");
@@ -101,7 +106,8 @@ final class ReadWriteOracle {
 	}
 
 	private void requireTokenAboveReaders(Lease writer) {
-		if (this.plan.promisesTokens() && writer.fencingToken().value() <= this.highestOfReaders) {
+		if (writer.fencingToken().value() <= this.highestOfReaders
+				&& this.oracle.isRemembered(READER_SLOTS, this.highestOfReaders)) {
 			throw new Violation("W1", writer + " is not above the token " + this.highestOfReaders + " of a reader");
 		}
 	}
@@ -112,7 +118,8 @@ final class ReadWriteOracle {
 			return;
 		}
 		for (String readerSlot : READER_SLOTS) {
-			if (this.oracle.couldGrantToAnother(readerSlot, writer.question().process())) {
+			if (this.oracle.conditions().isExclusive()
+					&& this.oracle.couldGrantToAnother(readerSlot, writer.question().process())) {
 				throw new Violation("W2", readerSlot + " could be granted although " + writer.lease() + " is held");
 			}
 		}

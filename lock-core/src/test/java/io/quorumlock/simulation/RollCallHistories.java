@@ -15,10 +15,9 @@ import io.quorumlock.quorum.rollcall.QuickNodeRules;
  * calls and many changes of the instances and nodes, so that a million of them can be
  * run.
  * <p>
- * Two kinds of history are left out, and the page on the guarantees names both. No node
- * is emptied while the restart guards differ, because it may then learn the longer guard
- * too late for any roll call. No node's clock is stepped, because the roll call measures
- * the short time and the life of a view by that clock.
+ * These histories have only the faults that concern the roll call most. They also end
+ * without the checks for what is left behind. {@link WithRollCall} runs the roll call
+ * through a full {@link History}, with all faults and all checks.
  */
 public class RollCallHistories extends WithRollCall {
 
@@ -38,9 +37,10 @@ public class RollCallHistories extends WithRollCall {
 			faults.add(Fault.CLIENT_STEP);
 		}
 		if (random.nextInt(10) == 0) {
-			// An emptied node would not know the longer guard, which no rule can mend
-			faults.removeAll(EnumSet.of(Fault.FLUSH, Fault.NODE_DATA_LOSS));
 			faults.addAll(EnumSet.of(Fault.SHORT_GUARDS, Fault.NODE_CRASH));
+		}
+		if (Math.floorMod(seed, 11) == 3) {
+			faults.add(Fault.SKEW);
 		}
 		return new Plan(seed, (random.nextInt(8) == 0) ? 3 : 1, random.nextInt(2, 5), random.nextInt(1, 4), false,
 				faults, 12);

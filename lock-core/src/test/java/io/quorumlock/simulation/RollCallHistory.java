@@ -86,6 +86,7 @@ final class RollCallHistory {
 			this.oracle.changed();
 		}
 		this.world.runFor(600 * MILLI);
+		// This check takes several times as long as the rest of a history
 		if (this.plan.seed() % 20 == 0) {
 			requireEarlyEnd();
 		}
@@ -94,8 +95,9 @@ final class RollCallHistory {
 	}
 
 	private void join() {
-		// Tokens rise after a loss only if the clocks differ by less than the guard
-		long apartMicros = this.plan.has(Fault.SHORT_GUARDS) ? 400_000 : 1_500_000;
+		// Without that fault, the clocks differ by less than the guard
+		long apartMicros = this.plan.has(Fault.SKEW) ? 300_000_000
+				: this.plan.has(Fault.SHORT_GUARDS) ? 400_000 : 1_500_000;
 		SimulatedProcess process = new SimulatedProcess("client-" + this.started++, this.world, clock(apartMicros));
 		boolean isShort = this.plan.has(Fault.SHORT_GUARDS) && this.random.nextBoolean();
 		Duration guard = isShort ? Plan.LEASE.dividedBy(3) : Plan.LEASE;
@@ -120,15 +122,17 @@ final class RollCallHistory {
 		int node = this.hosts.indexOf(host);
 		this.world.note(() -> "%s strikes %s or node-%d".formatted(fault, instance.process(), node));
 		switch (fault) {
-			case FLUSH -> host.node().wipe();
-			case TABLE_EMPTIED -> host.node().emptyTable(this.random.nextBoolean());
+			case FLUSH -> loseAll(host, host.node()::wipe);
+			case TABLE_EMPTIED ->
+				this.oracle.loseData(host.node(), () -> host.node().emptyTable(this.random.nextBoolean()));
 			case NODE_DATA_LOSS, NODE_CRASH -> {
 				host.crash();
-				later(() -> host.restart(fault == Fault.NODE_CRASH));
+				later((fault == Fault.NODE_CRASH) ? () -> host.restart(true)
+						: () -> loseAll(host, () -> host.restart(false)));
 			}
 			case TAIL_LOST, OLDER_DATA -> {
 				Runnable data = (fault == Fault.TAIL_LOST) ? host.node().snapshot() : host.node().replica();
-				later(() -> host.restart(data));
+				later(() -> this.oracle.loseData(host.node(), () -> host.restart(data)));
 			}
 			case NODE_STOP -> {
 				host.stop();
@@ -136,6 +140,11 @@ final class RollCallHistory {
 			}
 			default -> later(instance.suffer(fault, node, anyTime()));
 		}
+	}
+
+	private void loseAll(SimulatedHost host, Runnable loss) {
+		this.oracle.conditions().empties(host);
+		this.oracle.loseData(host.node(), loss);
 	}
 
 	/** A view that could end a quarantine must have everybody who relies on it. */
@@ -172,6 +181,11 @@ final class RollCallHistory {
 		}
 	}
 
+	/**
+	 * A newcomer does not rely on views, because its votes count only for the short time
+	 * (guarantees.adoc#newcomers). With several nodes, a lease may last longer through
+	 * the votes of other nodes, and the {@link Oracle} checks its deadline.
+	 */
 	private boolean reliesOnViews(Attendant instance, int node) {
 		RollCall called = instance.engine().rollCall();
 		return (instance.isActive() && RollCallAccess.isKnown(called, node))
@@ -187,16 +201,17 @@ final class RollCallHistory {
 	 * restarted node votes again soon after the short time.
 	 */
 	private void requireEarlyEnd() {
+		// guarantees.adoc#roll-call: the roll call cannot help beside an instance that
+		// does not take part, shortly after a kill, or if only one instance is left
 		this.instances.stream().filter((each) -> !each.takesPart()).forEach((each) -> each.process().kill());
 		this.lifters.forEach(LegacyRollCallInstance::stop);
 		this.world.runFor(Plan.LEASE.multipliedBy(6).toNanos());
-		if (this.instances.stream().filter(Attendant::isActive).count() < 2 || this.plan.has(Fault.CLIENT_STEP)) {
+		if (this.instances.stream().filter(Attendant::isActive).count() < 2) {
 			return;
 		}
 		SimulatedHost host = any(this.hosts);
 		this.world.note(() -> "a node is restarted, and its quarantine must end early");
-		// An emptied node might be told a short guard first, and so break a longer lease
-		host.restart(this.plan.has(Fault.SHORT_GUARDS));
+		loseAll(host, () -> host.restart(false));
 		this.oracle.changed();
 		this.world.runFor(500 * MILLI);
 		if (!host.node().votes()) {

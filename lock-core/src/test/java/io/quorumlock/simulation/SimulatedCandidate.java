@@ -43,8 +43,12 @@ final class SimulatedCandidate {
 		}
 	}
 
-	void stop() {
-		this.process.run(() -> this.election.stop().thenRun(() -> this.stopped = true));
+	/** Ends the campaigns, and then runs the next step. */
+	void stop(Runnable next) {
+		this.process.run(() -> this.election.stop().thenRun(() -> {
+			this.stopped = true;
+			this.process.execute(next);
+		}));
 	}
 
 	/** Checks the invariants at the end of a history. */

@@ -18,6 +18,8 @@ public final class SimulatedClock implements Ticker {
 
 	private long wallOffsetMicros;
 
+	private boolean wasSet;
+
 	/**
 	 * A clock.
 	 * @param world the world it is in
@@ -46,6 +48,12 @@ public final class SimulatedClock implements Ticker {
 	 */
 	public void step(long micros) {
 		this.wallOffsetMicros += micros;
+		this.wasSet = true;
+	}
+
+	/** Returns whether the wall clock was ever set. */
+	boolean wasSet() {
+		return this.wasSet;
 	}
 
 	/** By how much the wall clock is ahead now. */

@@ -1,6 +1,7 @@
 package io.quorumlock.simulation;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -68,6 +69,8 @@ public class SimulatedConnection implements LeaseNode {
 	private Mailbox mailbox;
 
 	private boolean channelsRefused;
+
+	private boolean hasAnsweredADuplicateDifferently;
 
 	private long lastArrival;
 
@@ -302,13 +305,26 @@ public class SimulatedConnection implements LeaseNode {
 		}
 		this.lastArrival = Math.max(this.lastArrival, this.world.now() + this.weather.delayNanos());
 		int copies = this.weather.duplicates() ? 2 : 1;
+		List<Answer> firstAnswers = new ArrayList<>();
 		for (int copy = 0; copy < copies; copy++) {
 			this.world.schedule(this.lastArrival - this.world.now(),
-					() -> this.host.receive(() -> arrive(sent, number, result)));
+					() -> this.host.receive(() -> arrive(sent, number, firstAnswers, result)));
 		}
 	}
 
-	private void arrive(List<Operation> operations, long number, Consumer<BatchResult> result) {
+	/** Returns whether a request and its duplicate have had different kinds of answer. */
+	boolean hasAnsweredADuplicateDifferently() {
+		return this.hasAnsweredADuplicateDifferently;
+	}
+
+	private void compare(List<Answer> firstAnswers, List<Answer> answers) {
+		for (int i = 0; i < firstAnswers.size(); i++) {
+			this.hasAnsweredADuplicateDifferently |= answers.get(i).getClass() != firstAnswers.get(i).getClass();
+		}
+	}
+
+	private void arrive(List<Operation> operations, long number, List<Answer> firstAnswers,
+			Consumer<BatchResult> result) {
 		// What an earlier connection has sent does not wait for the present one
 		Queue<Runnable> batches = (number == this.connection) ? this.arrived : new ArrayDeque<>();
 		batches.add(() -> {
@@ -316,6 +332,10 @@ public class SimulatedConnection implements LeaseNode {
 			this.host.node().calledBy(this.participation);
 			this.host.node().client = this.client;
 			this.host.node().run(operations, number, (step) -> roundTrip(step, batches), (answers) -> {
+				compare(firstAnswers, answers);
+				if (firstAnswers.isEmpty()) {
+					firstAnswers.addAll(answers);
+				}
 				answer(answers, number, result);
 				runNext(batches);
 			});

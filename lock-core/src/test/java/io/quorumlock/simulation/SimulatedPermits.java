@@ -22,8 +22,6 @@ final class SimulatedPermits {
 
 	private final Oracle oracle;
 
-	private final boolean covered;
-
 	private final LeaseRequest request;
 
 	private final Map<Lease, SimulatedProcess> holders = new LinkedHashMap<>();
@@ -32,9 +30,8 @@ final class SimulatedPermits {
 
 	private boolean stopping;
 
-	SimulatedPermits(Plan plan, Variant variant, Oracle oracle) {
+	SimulatedPermits(Variant variant, Oracle oracle) {
 		this.oracle = oracle;
-		this.covered = plan.isCovered();
 		this.request = LeaseRequest.of("partner").withPermits(variant.permits(PERMITS));
 	}
 
@@ -77,7 +74,7 @@ final class SimulatedPermits {
 			.filter((each) -> !each.getValue().isDead()
 					&& EngineAccess.wouldBeHeld(each.getKey(), each.getValue().clock()))
 			.count();
-		if (this.covered && held > PERMITS) {
+		if (held > PERMITS && this.oracle.conditions().isExclusive()) {
 			throw new Violation("I14", held + " hold a lock with " + PERMITS + " permits");
 		}
 	}

@@ -47,10 +47,6 @@ final class SimulatedRole {
 	/** All clients' parts in the role. */
 	private final List<SimulatedRole> all;
 
-	private final boolean exclusive;
-
-	private final boolean termsDiffer;
-
 	private final EventOrder order = new EventOrder();
 
 	private final List<LeaderWork> work = new ArrayList<>();
@@ -88,10 +84,9 @@ final class SimulatedRole {
 	 * A part that has not begun.
 	 * @param name the role
 	 * @param all all clients' parts in it, to which this one is added
-	 * @param plan determines what is promised
 	 */
 	SimulatedRole(String name, World world, SimulatedProcess process, Oracle oracle, SimulatedMailbox mailbox,
-			List<SimulatedRole> all, Plan plan) {
+			List<SimulatedRole> all) {
 		this.name = name;
 		this.fullName = EngineAccess.fullNames("sim", LockName.ofRole(name)).get(0);
 		this.world = world;
@@ -101,8 +96,6 @@ final class SimulatedRole {
 		this.mailbox = mailbox;
 		this.settings = Campaigning.settings(this.random);
 		this.all = all;
-		this.exclusive = plan.isCovered();
-		this.termsDiffer = plan.promisesTokens();
 		all.add(this);
 	}
 
@@ -277,7 +270,7 @@ final class SimulatedRole {
 		if (this.openedTerm != term) {
 			opened(term);
 		}
-		if (this.exclusive) {
+		if (this.oracle.conditions().isExclusive()) {
 			for (SimulatedRole other : this.all) {
 				if (other != this && other.isOpen()) {
 					throw new Violation("I10",
@@ -300,7 +293,9 @@ final class SimulatedRole {
 					+ " before the listeners are done with what was before");
 		}
 		for (SimulatedRole other : this.all) {
-			if ((this.termsDiffer && other.openedTerm == term && other != this) || other.hasOverlookedWork(term)) {
+			boolean isRepeated = other.openedTerm == term && other != this;
+			if ((isRepeated && this.oracle.isRemembered(List.of(this.fullName), term))
+					|| other.hasOverlookedWork(term)) {
 				throw new Violation("I10",
 						"Term " + term + " of " + this.name + " overlaps with work of " + other.process);
 			}
@@ -316,7 +311,7 @@ final class SimulatedRole {
 	 * Whether work of an earlier term is still running for which the leader did not wait.
 	 */
 	private boolean hasOverlookedWork(long term) {
-		return this.exclusive && this.process.isRunning()
+		return !this.process.isDead()
 				&& this.work.stream().anyMatch((each) -> each.term() < term && each.isOverlooked());
 	}
 

@@ -42,6 +42,8 @@ public enum Spell {
 		void play(LoadedCluster cluster) {
 			List<SimulatedHost> stopped = cluster.indispensableHosts();
 			stopped.forEach(SimulatedHost::stop);
+			// guarantees.adoc#failures: these calls may fail, but not after their
+			// deadlines
 			cluster.repeat(TENTH, LoadedCluster.WAIT.plus(TENTH), () -> cluster.call(cluster.anyWait(), (any) -> {
 			}));
 			cluster.repeat(TENTH, Duration.ofSeconds(2), () -> cluster.call(Duration.ZERO,
@@ -70,7 +72,7 @@ public enum Spell {
 	 * A minority cannot be reached for a while. When it is back, it gets releases at
 	 * once.
 	 */
-	RETURNING_MINORITY(30) {
+	RETURNING_MINORITY(3) {
 		@Override
 		void play(LoadedCluster cluster) {
 			Lease released = cluster.hold(Duration.ofSeconds(30));
@@ -85,7 +87,7 @@ public enum Spell {
 	},
 
 	/** A minority is back from an absence at the moment when its votes become needed. */
-	CHANGING_MINORITY(30) {
+	CHANGING_MINORITY(3) {
 		@Override
 		void play(LoadedCluster cluster) {
 			cutMinorityOffForAWhile(cluster);
@@ -133,8 +135,9 @@ public enum Spell {
 	},
 
 	/**
-	 * More callers at once than the nodes can serve. A lock that is released meanwhile is
-	 * free for another instance at once.
+	 * More callers at once than the nodes can serve, so that some calls fail
+	 * (guarantees.adoc#failures). A lock that is released meanwhile is free for another
+	 * instance at once.
 	 */
 	EXCESSIVE_BURST(3) {
 		@Override
@@ -153,7 +156,10 @@ public enum Spell {
 		}
 	},
 
-	/** Callers keep coming faster than the nodes can serve them. */
+	/**
+	 * Callers keep coming faster than the nodes can serve them, so that some calls fail
+	 * (guarantees.adoc#failures).
+	 */
 	LASTING_OVERLOAD(3) {
 		@Override
 		void play(LoadedCluster cluster) {
@@ -240,7 +246,11 @@ public enum Spell {
 		this.survivingLease = Duration.ofSeconds(survivingLeaseSeconds);
 	}
 
-	/** The lease time of a lock that must stay held throughout the spell. */
+	/**
+	 * The lease time of a lock that must stay held throughout the spell. It is long if
+	 * the store is slow or away for seconds, because a lock stays held only if the store
+	 * is back before the lease ends (guarantees.adoc#recovery-times).
+	 */
 	Duration survivingLease() {
 		return this.survivingLease;
 	}

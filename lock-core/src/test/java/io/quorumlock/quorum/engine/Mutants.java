@@ -65,7 +65,7 @@ final class Mutants {
 			new Mutant("longest lease time forgotten by a restarted node").withRules(NodeMutants.FORGETTING_LEASE_TIMES)
 				.withPlans(
 						(plan) -> plan.focused(1, 20, Fault.SHORT_GUARDS, Fault.NODE_CRASH, Fault.CUT, Fault.RESTART))
-				.caughtBy(244),
+				.caughtBy(23),
 			new Mutant("guard of whoever connects first applied to all").withRules(NodeMutants.APPLYING_THE_FIRST_GUARD)
 				.withPlans((plan) -> plan.focused(1, 3, Fault.SHORT_NEIGHBOR, Fault.FLUSH, Fault.CUT).fightOver(2))
 				.caughtBy(40),
@@ -77,8 +77,7 @@ final class Mutants {
 				.withPlans((plan) -> plan.focused(3, 20, Fault.KILL).fightOver(6)),
 			new Mutant("no self-fencing").withParts((parts) -> parts.withGroups(LeaseGroupMutants.NeverLosing::new)),
 			new Mutant("expired lease reported as released")
-				.withParts((parts) -> parts.withGroups(LeaseGroupMutants.ReleasingExpiredLeases::new))
-				.caughtBy(67),
+				.withParts((parts) -> parts.withGroups(LeaseGroupMutants.ReleasingExpiredLeases::new)),
 			new Mutant("lost lease not released")
 				.withParts((parts) -> parts.withGroups(LeaseGroupMutants.KeepingLostGrants::new)),
 			new Mutant("release only where known granted")

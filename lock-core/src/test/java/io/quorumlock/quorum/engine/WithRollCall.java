@@ -1,6 +1,5 @@
 package io.quorumlock.quorum.engine;
 
-import java.time.Duration;
 import java.util.SplittableRandom;
 
 import io.quorumlock.node.MembershipRules;
@@ -55,11 +54,6 @@ public class WithRollCall extends Production {
 	@Override
 	protected RollCallRules rollCallRules() {
 		return new QuickRules();
-	}
-
-	@Override
-	public Duration longestNeglect(Plan plan) {
-		return (plan.seed() % 4 != 1) ? plan.longestNeglect() : null;
 	}
 
 }

@@ -115,7 +115,7 @@ class DatabaseSimulationTests {
 		RENEWAL_OF_ANY_SESSION(160),
 
 		/** A renewal looks at the clock, waits for the row, and does not look again. */
-		CLOCK_READ_BEFORE_A_WAIT(29),
+		CLOCK_READ_BEFORE_A_WAIT(139),
 
 		/** A name is taken from a session that may still be renewed. */
 		NAME_TAKEN_FROM_THE_LIVING(160),

@@ -72,7 +72,7 @@ enum RecordMutant {
 	}),
 
 	/** The names of a write without an answer are not written again. */
-	LATE_WRITE_NOT_RULED_OUT(18, (store) -> new ForwardingStore(store) {
+	LATE_WRITE_NOT_RULED_OUT(87, (store) -> new ForwardingStore(store) {
 		@Override
 		public Written write(List<Write> writes, List<String> thenRead) {
 			// Only cleaning up also writes names without wanting to read afterwards
@@ -82,7 +82,7 @@ enum RecordMutant {
 	}),
 
 	/** The marker that was read before a write also vouches for that write. */
-	MARKER_NOT_CONFIRMED(31, (store) -> new ForwardingStore(store) {
+	MARKER_NOT_CONFIRMED(140, (store) -> new ForwardingStore(store) {
 		private Reading last;
 
 		@Override
@@ -134,7 +134,7 @@ enum RecordMutant {
 			(store) -> confirming(store, (expected, found) -> expected.origin().equals(found.origin()))),
 
 	/** A write confirms a restored copy of the marker. */
-	CONFIRMED_WITHOUT_THE_ORIGIN(301,
+	CONFIRMED_WITHOUT_THE_ORIGIN(169,
 			(store) -> confirming(store,
 					(expected, found) -> !found.records().isEmpty()
 							&& expected.version().equals(found.records().get(RecordStore.MARKER).version()))),
