@@ -47,7 +47,8 @@ final class Mutants {
 				.withRules((index) -> (index == 0) ? new NodeRules() : NodeMutants.GRANTING_STALE_TOKENS)
 				.caughtBy(31),
 			new Mutant("block not reserved in the fence").withRules(NodeMutants.RESERVING_ONE_TOKEN)
-				.withPlans((plan) -> plan.focused(3, 5, Fault.SKEW).fightOver(6)),
+				.withPlans((plan) -> plan.focused(3, 5, Fault.SKEW).fightOver(6))
+				.caughtBy(53),
 			new Mutant("no restart guard").withGuard(Duration.ZERO),
 			new Mutant("session that outlives a restart").withRules(NodeMutants.KEEPING_SESSIONS)
 				.withPlans((plan) -> plan.focused(3, 5, Fault.TAIL_LOST, Fault.CUT)),
@@ -86,7 +87,7 @@ final class Mutants {
 			new Mutant("regrant counted when the lease was lost meanwhile")
 				.withParts((parts) -> parts.withGroups(LeaseGroupMutants.CountingLateVotes::new))
 				.withPlans((plan) -> plan.focused(5, 300, Fault.CLIENT_STEP, Fault.PAUSE, Fault.DELAY))
-				.caughtBy(217),
+				.caughtBy(200),
 			new Mutant("one lease number per client").withParts((parts) -> parts.withNumbers(() -> 1)),
 			new Mutant("hand-off without minimum remainder")
 				.withParts((parts) -> parts.withHandOffs(HandOverMutants.ANY_REMAINDER))
