@@ -51,9 +51,14 @@ public interface Checkpoint {
 	 * has answered, which usually takes one round trip, or until it times out.
 	 * <p>
 	 * After this method has returned, every later holder reads this value or a newer
-	 * value, unless the store loses its data. A Redis server needs persistence to keep
-	 * checkpoints across a restart. If this method throws an exception, the next holder
-	 * may read either the previous value or the given value.
+	 * value, unless the store loses its data. A single Redis server needs persistence to
+	 * keep checkpoints across a restart. If this method throws an exception, the next
+	 * holder may read either the previous value or the given value.
+	 * <p>
+	 * The promise ends with the retention. On a quorum of several servers, an earlier
+	 * value whose retention ends later can then come back from a server that has missed
+	 * this save. Use the same retention for all saves of a checkpoint. To clear a
+	 * checkpoint, save an empty string with that retention.
 	 * @param text the value, at most {@value #MAX_BYTES} bytes in UTF-8
 	 * @param retention how long the store keeps the value, between one millisecond and a
 	 * hundred years

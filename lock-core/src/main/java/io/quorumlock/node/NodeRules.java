@@ -333,7 +333,8 @@ public class NodeRules {
 			SessionRecord owner = living(grant.session(), node);
 			if (owner != null) {
 				Answer taken = taken(name, grant, owner, node);
-				return enqueues(regrant) ? NodeDecision.of(taken, enqueueHolder(regrant, name, node), List.of())
+				return (regrant.mode() == Operation.Regrant.Mode.QUEUED)
+						? NodeDecision.of(taken, enqueueHolder(regrant, name, node), List.of())
 						: NodeDecision.of(taken);
 			}
 		}
@@ -423,10 +424,6 @@ public class NodeRules {
 
 	boolean isStale(Waiter waiter, long highestToken) {
 		return waiter.token() <= highestToken;
-	}
-
-	boolean enqueues(Operation.Regrant regrant) {
-		return regrant.mode() == Operation.Regrant.Mode.QUEUED;
 	}
 
 	long lastReserved(Operation.Acquire acquire) {

@@ -44,6 +44,9 @@ final class ChangingQuorum {
 
 	private int started;
 
+	/** Whether each instance has its own names for the servers, as behind proxies. */
+	boolean hasAliases;
+
 	ChangingQuorum(World world, NodeChangeHistories variant, long latency) {
 		this.world = world;
 		this.variant = variant;
@@ -137,7 +140,7 @@ final class ChangingQuorum {
 			this.process.run(() -> this.engine.monitor().probe((health) -> {
 				List<String> up = health.nodes().stream().filter(NodeHealth::up).map(NodeHealth::node).toList();
 				answers.add(this.listed.stream()
-					.filter((each) -> up.contains(each.name()) && status(each).inSync())
+					.filter((each) -> up.contains(nameOf(each)) && status(each).inSync())
 					.toList());
 			}));
 			for (int i = 0; i < 600 && answers.isEmpty(); i++) {
@@ -147,7 +150,11 @@ final class ChangingQuorum {
 		}
 
 		NodeSyncStatus status(Server server) {
-			return this.engine.monitor().syncStatus().getOrDefault(server.name(), new NodeSyncStatus(false, ""));
+			return this.engine.monitor().syncStatus().getOrDefault(nameOf(server), new NodeSyncStatus(false, ""));
+		}
+
+		private String nameOf(Server server) {
+			return this.connections.get(this.listed.indexOf(server)).name();
 		}
 
 		private PeerNodeSet nodeSet(int quorum) {
@@ -196,6 +203,11 @@ final class ChangingQuorum {
 			super(server.name(), ChangingQuorum.this.world, owner.process, server.host(), line);
 			this.owner = owner;
 			this.quorum = quorum;
+		}
+
+		@Override
+		public String name() {
+			return ChangingQuorum.this.hasAliases ? super.name() + "." + this.owner.process : super.name();
 		}
 
 		@Override

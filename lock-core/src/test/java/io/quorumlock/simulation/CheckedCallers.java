@@ -28,6 +28,9 @@ final class CheckedCallers {
 
 	private static final String KEY = "progress";
 
+	/** One save in so many has a short retention. */
+	private static final int SHORT_LIVED = 50;
+
 	private final World world;
 
 	private final Map<String, LockRecord> records = new HashMap<>();
@@ -74,10 +77,13 @@ final class CheckedCallers {
 
 	private void checkRead(CompletionStage<Optional<Checkpoint.Saved>> read, LockRecord record, Runnable next) {
 		long before = record.value;
+		long expiresAt = record.expiresAt;
 		read.whenComplete((found, failure) -> {
 			require(failure == null, "I18", "%s could not be read: %s", record.name, failure);
 			long value = (found != null) ? found.map((saved) -> Long.parseLong(saved.text())).orElse(0L) : before;
-			require(value >= before, "I17", "%d was read from %s after %d was confirmed", value, record.name, before);
+			// An earlier value may outlive this one; see guarantees.adoc#one-server
+			require(value >= before || this.world.now() >= Math.min(expiresAt, record.expiresAt), "I17",
+					"%d was read from %s after %d was confirmed", value, record.name, before);
 			next.run();
 		});
 	}
@@ -129,14 +135,15 @@ final class CheckedCallers {
 
 		void save(Runnable next) {
 			long value = ++CheckedCallers.this.saves;
-			this.lease.checkpoint(KEY)
-				.saveAsync(Long.toString(value), Duration.ofDays(7))
-				.whenComplete((done, failure) -> {
-					require(failure == null, "I18", "%s could not save %s: %s", this.instance.process, this.record.name,
-							failure);
-					this.record.value = Math.max(this.record.value, value);
-					next.run();
-				});
+			Duration retention = (value % SHORT_LIVED == 0) ? Duration.ofSeconds(3) : Duration.ofDays(7);
+			long expiresAt = CheckedCallers.this.world.now() + retention.toNanos() - ChangingQuorum.SECOND;
+			this.lease.checkpoint(KEY).saveAsync(Long.toString(value), retention).whenComplete((done, failure) -> {
+				require(failure == null, "I18", "%s could not save %s: %s", this.instance.process, this.record.name,
+						failure);
+				this.record.value = value;
+				this.record.expiresAt = expiresAt;
+				next.run();
+			});
 		}
 
 		/** Reads, saves and releases. */
@@ -168,6 +175,9 @@ final class CheckedCallers {
 		private long token;
 
 		private long value;
+
+		/** From when a node, or a copy of the value, may have let the value expire. */
+		private long expiresAt = Long.MAX_VALUE;
 
 		private boolean isHeld;
 

@@ -42,6 +42,7 @@ final class OneFaultHistory {
 		this.world = new World(plan.seed(), trace);
 		this.random = this.world.random().split();
 		this.fleet = new ChangingQuorum(this.world, variant, (this.random.nextBoolean() ? 1 : 5) * MILLI);
+		this.fleet.hasAliases = plan.seed() % 3 == 0;
 		this.callers = new CheckedCallers(this.world);
 	}
 
@@ -176,6 +177,11 @@ final class OneFaultHistory {
 				any(any(this.fleet.instances).lines).nextDelay = this.random.nextLong(400 * MILLI);
 			}
 			this.world.runFor(this.random.nextLong(SECOND));
+		}
+		for (Server server : this.fleet.servers) {
+			if (server.node().incarnation().votesFrom() > server.node().nowMicros()) {
+				throw new Violation("S1", server + " is in sync, but refuses the tokens of the present time");
+			}
 		}
 	}
 

@@ -1,8 +1,12 @@
 package io.quorumlock.simulation;
 
+import io.quorumlock.quorum.sync.LossMutant;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -22,6 +26,14 @@ class OneFaultSimulationTests {
 				simulation.acquisitions());
 		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
 		assertThat(simulation.acquisitions()).isGreaterThan(100 * HISTORIES);
+	}
+
+	@ParameterizedTest
+	@MethodSource("io.quorumlock.quorum.sync.LossMutant#all")
+	@Tag("slow")
+	@Tag("mutant")
+	void mutantIsCaught(LossMutant mutant) {
+		SimulationTests.requireCaught(mutant.toString(), mutant, 0);
 	}
 
 	private static String describe(Simulation simulation) {

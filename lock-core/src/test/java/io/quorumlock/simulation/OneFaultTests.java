@@ -3,11 +3,14 @@ package io.quorumlock.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.quorumlock.Checkpoint;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.ChangingQuorum.Instance;
@@ -48,8 +51,9 @@ class OneFaultTests {
 	private final CheckedCallers callers = new CheckedCallers(this.world);
 
 	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void checkpointDoesNotGoBackWhileANodeLacksIt(boolean hasOldDump) {
+	@CsvSource({ "false, false", "true, false", "false, true", "true, true" })
+	void checkpointDoesNotGoBackWhileANodeLacksIt(boolean hasOldDump, boolean hasAliases) {
+		this.fleet.hasAliases = hasAliases;
 		Instance reader = start(2).get(1);
 		update(reader);
 		Runnable dump = this.a.node().snapshot();
@@ -117,6 +121,20 @@ class OneFaultTests {
 	}
 
 	@Test
+	void callsOutlastTheMomentInWhichOneNodeFailsAndAnotherIsNotConnectedYet() {
+		Instance instance = start(2).get(0);
+		List<Holder> holders = new ArrayList<>();
+		instance.connections.get(2).refuse();
+		this.callers.get(instance, "held", Duration.ZERO, holders::add);
+		pass(20 * SECOND);
+		instance.connections.get(1).refuse();
+		this.world.schedule(500 * MILLI, instance.connections.get(2)::reconnect);
+		holders.get(0).update();
+		this.callers.query(instance, "x");
+		assertThat(timeOfUpdate(instance)).isLessThan(Duration.ofSeconds(1));
+	}
+
+	@Test
 	void callThatFindsAllNodesInSyncWaitsOnlyForTheFastestQuorum() {
 		Instance instance = start(2).get(0);
 		update(instance);
@@ -150,6 +168,27 @@ class OneFaultTests {
 			holders.get(i - 1).release();
 			pass(SECOND);
 			assertThat(this.a.node().holder("sim/x")).isEqualTo("client-" + i);
+		}
+	}
+
+	@Test
+	void checkpointStaysClearedIfTheEmptyValueIsKeptAsLongAsTheFormer() {
+		Instance instance = start(1).get(0);
+		List<AcquireResult> results = new ArrayList<>();
+		instance.engine.acquire(LeaseRequest.of("x"), Duration.ZERO, results::add);
+		pass(SECOND);
+		Checkpoint checkpoint = ((AcquireResult.Acquired) results.get(0)).lease().checkpoint("page");
+		checkpoint.saveAsync("17", Duration.ofMinutes(1));
+		pass(SECOND);
+		instance.lines.get(2).isCut = true;
+		checkpoint.saveAsync("", Duration.ofMinutes(1));
+		pass(SECOND);
+		instance.lines.get(2).isCut = false;
+		for (int seconds = 0; seconds < 70; seconds++) {
+			CompletableFuture<Optional<Checkpoint.Saved>> read = checkpoint.readAsync().toCompletableFuture();
+			pass(SECOND);
+			assertThat(read)
+				.isCompletedWithValueMatching((found) -> found.map(Checkpoint.Saved::text).orElse("").isEmpty());
 		}
 	}
 

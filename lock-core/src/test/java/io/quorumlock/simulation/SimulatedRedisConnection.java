@@ -13,11 +13,14 @@ class SimulatedRedisConnection extends SimulatedConnection implements SyncableNo
 
 	private final SimulatedHost host;
 
+	private final String identity;
+
 	private RedisProcess process;
 
 	SimulatedRedisConnection(String name, World world, SimulatedProcess client, SimulatedHost host, Weather weather) {
 		super(name, world, client, host, weather);
 		this.host = host;
+		this.identity = name;
 		this.process = new RedisProcess(name, this.host.run());
 		checkVotes();
 	}
@@ -25,7 +28,7 @@ class SimulatedRedisConnection extends SimulatedConnection implements SyncableNo
 	@Override
 	public void onConnected(Runnable listener) {
 		super.onConnected(() -> {
-			this.process = new RedisProcess(name(), this.host.run());
+			this.process = new RedisProcess(this.identity, this.host.run());
 			listener.run();
 		});
 	}

@@ -278,7 +278,7 @@ public abstract class QueueContract extends QueueEntryContract {
 		assertThat(heard()).containsExactly("replies-to-cat granted 1 6 0");
 	}
 
-	private void assertOwner(String holder, long token, long highestToken) {
+	final void assertOwner(String holder, long token, long highestToken) {
 		assertThat(one(new Operation.QueryOwner("n"))).isInstanceOfSatisfying(Answer.Taken.class, (taken) -> {
 			assertThat(taken.holder()).isEqualTo(holder);
 			assertThat(taken.token()).isEqualTo(token);

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 public abstract class QueueEntryContract extends CheckpointContract {
 
-	private static final int MAX_QUEUE_LENGTH = 32;
+	static final int MAX_QUEUE_LENGTH = 32;
 
 	@Test
 	void takenReportsTheFence() {
@@ -215,7 +215,7 @@ public abstract class QueueEntryContract extends CheckpointContract {
 		assertThat(one(new Operation.QueryOwner("n"))).isEqualTo(new Answer.Free(highestToken));
 	}
 
-	private void fillTheQueue(int waiters) {
+	final void fillTheQueue(int waiters) {
 		for (int lease = 1; lease <= waiters; lease++) {
 			enqueue(BOB, lease, "n", 100 + lease);
 		}

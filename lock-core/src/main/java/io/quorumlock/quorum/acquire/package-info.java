@@ -16,15 +16,17 @@
  * <p>
  * After each vote, {@code MajorityVote.verdict} says how the attempt stands:
  * <ul>
- * <li>{@code WON}: A quorum has granted the lock, and the caller gets the lease.</li>
+ * <li>{@code WON}: A quorum has granted the lock, and the caller gets the lease. If the
+ * quorum includes a node that has lost data, a {@code TokenCheck} comes first.</li>
  * <li>{@code OPEN}: The attempt waits for more answers.</li>
  * <li>{@code REPEAT}: The attempt asks again with a higher token or a new session, for
  * four voting rounds at most.</li>
  * <li>{@code CONTENDED}: Another lease holds the lock. A {@code QueuedAttempt} stays in
  * the queues of the nodes, and counts a node's "granted" message
  * ({@code NodeMessageDispatcher}) as its vote. It also asks again from time to time, in
- * case the message is lost. A plain {@code Attempt} releases its grants, and the
- * {@code Acquisition} pauses or refuses the call.</li>
+ * case the message is lost, and releases a minority of grants without losing its place. A
+ * plain {@code Attempt} releases its grants, and the {@code Acquisition} pauses or
+ * refuses the call.</li>
  * <li>{@code SLOW}: The {@code Acquisition} waits for the overdue answers until the wait
  * time is over, or for the store timeout if the call has no wait time.</li>
  * <li>{@code UNAVAILABLE}: The attempt releases its grants, and the {@code Acquisition}
@@ -37,8 +39,9 @@
  * <pre>
  * State        Entered by         Waits for
  * voting       votingRoundBegins  the answers of the nodes
- * in line      inLine             a node's message, or the time to ask again
+ * in line      waitInLine         a node's message, or the time to ask again
  * slow store   awaitSlowNodes     overdue answers, or the answer timeout
+ * token check  awaitIntactNodes   the answers of the nodes that are in sync
  * backing off  retryOrRefuse      the time for the next attempt
  * reserving    reserve            each key of the lock, one after another
  * over         finish             nothing

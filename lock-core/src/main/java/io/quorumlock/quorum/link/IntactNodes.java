@@ -5,9 +5,9 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 /**
  * Knows which nodes are <em>intact</em>: they have lost nothing since the saved state was
  * last on a quorum. A majority of intact nodes has every confirmed value and token, but a
- * quorum that includes another node may lack them. Only a Redis quorum with a mark in
- * force knows of such losses, so all nodes of other stores count as intact. Sets of nodes
- * are bit sets. Only the engine thread uses this class.
+ * quorum that includes another node may lack them. Only a Redis quorum with a mark knows
+ * of such losses, so all nodes of other stores count as intact. Sets of nodes are bit
+ * sets. Only the engine thread uses this class.
  */
 public final class IntactNodes {
 

@@ -47,7 +47,8 @@
  * <p>
  * Two further classes decide whether the grant of a node counts. {@code RestartGuard}
  * knows the nodes that may have lost data, and {@code ServerAgreement} those for which
- * another instance uses another server.
+ * another instance uses another server. {@code IntactNodes} knows whose answers lack
+ * saved state, and {@code IntactMajority} then asks the others.
  */
 @NullMarked
 package io.quorumlock.quorum.link;

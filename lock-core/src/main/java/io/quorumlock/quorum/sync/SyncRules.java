@@ -24,12 +24,15 @@ public class SyncRules {
 	}
 
 	/**
-	 * Returns whether a mark is in force that does not name the node's incarnation. Reads
-	 * and tokens then need the answers of a majority of other nodes.
+	 * Returns whether the mark does not name the node's incarnation. Reads and tokens
+	 * then need the answers of a majority of other nodes. A suspended mark counts too: an
+	 * instance that knows an emptied server by another name takes it for a new node, and
+	 * suspends the mark because of that very loss.
 	 */
 	boolean hasLostData(NodeReading node, SyncView view) {
 		SyncMark mark = view.latestMark();
-		return describes(mark, view) && !mark.hasIncarnation(node.incarnation());
+		return mark.quorum() == view.quorum() && mark.members().size() == view.names().size()
+				&& !mark.hasIncarnation(node.incarnation());
 	}
 
 	/**

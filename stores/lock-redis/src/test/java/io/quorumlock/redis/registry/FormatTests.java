@@ -91,6 +91,7 @@ class FormatTests {
 			sendHeartbeat(speaker);
 			meet(recorder);
 			declare(speaker);
+			waitAsHolder(speaker);
 			return recorder.text();
 		}
 	}
@@ -135,6 +136,12 @@ class FormatTests {
 	private static void regrant(Speaker speaker) {
 		speaker.say("Grants are given again", 1, new Operation.Regrant(ANN, 7, "again", 3000, 3009),
 				new Operation.Regrant(ANN, 7, "again", 3000, 3008), new Operation.Regrant(BOB, 7, "again", 3020, 3020));
+	}
+
+	private static void waitAsHolder(Speaker speaker) {
+		speaker.say("A holder waits ahead of the queue", 4, new Operation.Open(ANN, 3_600_000, "host a", "ear-a"),
+				new Operation.Regrant(ANN, 20, "split", 6000, 6000),
+				new Operation.Regrant(ANN, 21, "split", 5990, 5999, Operation.Regrant.Mode.QUEUED));
 	}
 
 	private static void save(Speaker speaker) {
