@@ -162,6 +162,12 @@ class GeneratedProgramTests {
 		checkSeed(Setting.SHARED, Generator::race, 1798943770263L);
 	}
 
+	/** Hibernate drops the snapshot of a collection when its owner becomes read-only. */
+	@Test
+	void editedCollectionOfAReadOnlyEntityMayBeWarnedOf() {
+		checkSeed(Setting.SHARED, Generator::quiet, 1799210000013L);
+	}
+
 	private void checkSeed(Setting setting, BiFunction<Site, Long, Program> generator, long seed) {
 		try (Site site = Site.start(setting)) {
 			Verdict verdict = Verdict.of(generator.apply(site, seed));

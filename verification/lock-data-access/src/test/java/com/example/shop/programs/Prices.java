@@ -3,8 +3,10 @@ package com.example.shop.programs;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import com.example.shop.Shop;
 import com.example.shop.model.Contract;
@@ -33,6 +35,7 @@ import org.hibernate.proxy.HibernateProxy;
  * </ul>
  * It also watches for a read-only entity that the program has changed. Hibernate keeps no
  * record of such an entity's row, so the library warns as if another holder had written.
+ * The same goes for a collection of such an entity whose snapshot Hibernate has dropped.
  * It watches for a reference that was loaded as {@code null} because the program had
  * hidden its target. Once the target is visible again, the lock fills the reference.
  * Finally, it watches for a removed time whose row Hibernate has failed to delete,
@@ -52,6 +55,11 @@ final class Prices {
 	private final List<Object> readOnly = new ArrayList<>();
 
 	private final List<Map.Entry<Course, Instant>> removedTimes = new ArrayList<>();
+
+	/**
+	 * The roles of the edited collections of read-only entities that have no snapshot.
+	 */
+	private final Set<String> editedWithoutSnapshot = new HashSet<>();
 
 	private boolean collectionDiffers;
 
@@ -85,7 +93,10 @@ final class Prices {
 	}
 
 	boolean allow(String warning) {
-		return this.wrotePastContext || (this.readOnlyDiffers && warning.contains("because a read-only "));
+		return this.wrotePastContext || (this.readOnlyDiffers && warning.contains("because a read-only "))
+				|| this.editedWithoutSnapshot.stream()
+					.anyMatch(
+							(role) -> warning.contains(role + " has been changed by another holder, but has a change"));
 	}
 
 	boolean allowDifference() {
@@ -167,11 +178,23 @@ final class Prices {
 					.anyMatch((entity) -> Attribute.of(Hibernate.getClass(entity))
 						.stream()
 						.anyMatch((each) -> !each.isCollection() && differs(entity, each, fresh)));
+				this.readOnly.stream()
+					.filter(Hibernate::isInitialized)
+					.forEach((entity) -> noteEditedCollections(entity, fresh));
 				this.revealedTarget |= hasRevealedCustomer(shop.entities(), fresh);
 				this.missedRow |= this.removedTimes.stream()
 					.anyMatch((each) -> hasMissedRow(each.getKey(), each.getValue(), fresh));
 			}
 		}));
+	}
+
+	private void noteEditedCollections(Object entity, Session fresh) {
+		for (Attribute attribute : Attribute.of(Hibernate.getClass(entity))) {
+			if (attribute.get(entity) instanceof PersistentCollection<?> held && held.isDirty()
+					&& held.getStoredSnapshot() == null && differs(entity, attribute, fresh)) {
+				this.editedWithoutSnapshot.add(held.getRole());
+			}
+		}
 	}
 
 	/**
