@@ -254,7 +254,7 @@ final class Nemesis {
 
 	private void toggle(JobKind job, Instance instance) {
 		Chronicle.Command last = this.chronicle.lastSwitch(job, this.deployment.now()).orElse(null);
-		// guarantees.adoc#jobs: "If a pause and a resume overlap, either may win"
+		// jobs.adoc#steer: "If a pause and a resume overlap, either may win"
 		if (last == null || last.answered || !last.instance.isAlive()) {
 			boolean paused = last != null && last.type == Chronicle.Command.Type.PAUSE;
 			command(paused ? Chronicle.Command.Type.RESUME : Chronicle.Command.Type.PAUSE, job, instance);

@@ -48,7 +48,7 @@ final class PauseRules {
 
 	/**
 	 * Returns the command that an instance has to obey during a span, if any.
-	 * guarantees.adoc#jobs: an instance obeys "once it has reached the store for three
+	 * jobs.adoc#steer: an instance obeys "once it has reached the store for three
 	 * seconds".
 	 */
 	private Optional<Chronicle.Command> bindingCommand(Instance instance, Instant from, Instant to) {
