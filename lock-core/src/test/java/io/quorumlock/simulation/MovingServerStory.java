@@ -1,9 +1,11 @@
 package io.quorumlock.simulation;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.node.SyncOperation;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.NamedQuorum.Instance;
 import io.quorumlock.simulation.NamedQuorum.Server;
@@ -56,6 +58,9 @@ enum MovingServerStory {
 		stage.holder.connections().get(2).cut(true);
 		stage.pass(7000);
 		stage.fleet.addresses.set(0, stage.votingServer());
+		// With a mark, the rival would wait for the witness, as the new server lacks data
+		stage.fleet.addresses
+			.forEach((server) -> server.node.run(List.of(new SyncOperation.WriteRecord("shop", "")), 1));
 		Instance rival = stage.fleet.start("shop");
 		stage.pass(1000);
 		stage.compete(rival);

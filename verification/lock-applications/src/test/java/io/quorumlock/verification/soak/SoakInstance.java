@@ -18,6 +18,12 @@ import static org.assertj.core.api.Assertions.within;
 @RealTime
 final class SoakInstance implements AutoCloseable {
 
+	/**
+	 * How many times smaller the skew of the scheduler's clock is. A job is promised not
+	 * to repeat a time only if these clocks differ by less than a minute.
+	 */
+	private static final int JOB_SKEW_DIVISOR = 10;
+
 	private final String name;
 
 	private final Duration skew;
@@ -48,7 +54,8 @@ final class SoakInstance implements AutoCloseable {
 					"-Dlogging.config=classpath:io/quorumlock/verification/histories/logback.xml")
 			.classPath(classPath)
 			.properties(properties)
-			.properties(List.of("lock.instance-id=" + name))
+			.properties(List.of("lock.instance-id=" + name,
+					SoakShop.SCHEDULER_OFFSET + "=" + skew.dividedBy(JOB_SKEW_DIVISOR).minus(skew)))
 			.errorsAsOutput()
 			.start(name, (line) -> {
 				if (line.startsWith(Observation.PREFIX)) {

@@ -3,6 +3,7 @@ package io.quorumlock.verification.soak;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +24,12 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 
 /**
  * The application of each instance. It uses only the public API of the last release. It
@@ -62,6 +66,11 @@ final class SoakShop {
 
 	/** The name of the contended locks. */
 	static final String STOCK = "stock";
+
+	/**
+	 * The property that says how far the scheduler's clock is ahead of the wall clock.
+	 */
+	static final String SCHEDULER_OFFSET = "soak.scheduler-offset";
 
 	private static final Duration TERM = Duration.ofSeconds(40);
 
@@ -120,6 +129,14 @@ final class SoakShop {
 	@EnableAutoConfiguration
 	@Import({ SoakWitness.class, Work.class, SoakCallers.class })
 	static class Application {
+
+		@Bean
+		ThreadPoolTaskScheduler taskScheduler(Environment environment) {
+			ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+			scheduler.setClock(Clock.offset(Clock.systemDefaultZone(),
+					Duration.parse(environment.getRequiredProperty(SCHEDULER_OFFSET))));
+			return scheduler;
+		}
 
 	}
 
