@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.quorumlock.Checkpoint;
@@ -37,6 +39,13 @@ final class CheckedCallers {
 
 	private long saves;
 
+	/**
+	 * The instances that have a grant for a name on a server that they cannot reach,
+	 * while others cannot reach another server. Such a grant can keep the others from a
+	 * quorum; see guarantees.adoc#one-server.
+	 */
+	final Map<String, Set<String>> strandedGrants = new HashMap<>();
+
 	long grants;
 
 	CheckedCallers(World world) {
@@ -57,8 +66,9 @@ final class CheckedCallers {
 				return;
 			}
 			record.leave();
-			require(result instanceof AcquireResult.Contended && (hadRivals || record.calls > call), "I13",
-					"%s did not get %s: %s", instance.process, name, result);
+			require(result instanceof AcquireResult.Contended
+					&& (hadRivals || record.calls > call || isBlocked(instance, name)), "I13", "%s did not get %s: %s",
+					instance.process, name, result);
 			refused.run();
 		});
 	}
@@ -71,21 +81,28 @@ final class CheckedCallers {
 
 	/** Reads a value without its lock, as a job does to see whether it is paused. */
 	void query(ChangingQuorum.Instance instance, String name) {
-		checkRead(instance.engine.monitor().queryValue(LockName.of(name), KEY), record(name), () -> {
+		checkRead(instance.engine.monitor().queryValue(LockName.of(name), KEY), record(name), () -> false, () -> {
 		});
 	}
 
-	private void checkRead(CompletionStage<Optional<Checkpoint.Saved>> read, LockRecord record, Runnable next) {
+	private void checkRead(CompletionStage<Optional<Checkpoint.Saved>> read, LockRecord record, BooleanSupplier mayFail,
+			Runnable next) {
 		long before = record.value;
 		long expiresAt = record.expiresAt;
 		read.whenComplete((found, failure) -> {
-			require(failure == null, "I18", "%s could not be read: %s", record.name, failure);
+			require(failure == null || mayFail.getAsBoolean(), "I18", "%s could not be read: %s", record.name, failure);
 			long value = (found != null) ? found.map((saved) -> Long.parseLong(saved.text())).orElse(0L) : before;
 			// An earlier value may outlive this one; see guarantees.adoc#one-server
 			require(value >= before || this.world.now() >= Math.min(expiresAt, record.expiresAt), "I17",
 					"%d was read from %s after %d was confirmed", value, record.name, before);
 			next.run();
 		});
+	}
+
+	private boolean isBlocked(ChangingQuorum.Instance instance, String name) {
+		return this.strandedGrants.getOrDefault("sim/" + name, Set.of())
+			.stream()
+			.anyMatch((owner) -> !owner.equals(instance.process.toString()));
 	}
 
 	private LockRecord record(String name) {
@@ -116,21 +133,26 @@ final class CheckedCallers {
 			this.record = record;
 			long token = lease.fencingToken().value();
 			CheckedCallers.this.world.note(() -> "granted: %s to %s".formatted(lease, instance.process));
-			require(!record.isHeld, "I1", "%s is held twice", record.name);
+			require(record.lease == null || !record.lease.isHeld(), "I1", "%s is held twice", record.name);
 			require(token > record.token, "I17", "%s was granted with the token %d after %d", record.name, token,
 					record.token);
-			record.isHeld = true;
+			record.lease = lease;
 			record.token = token;
 			CheckedCallers.this.grants++;
-			lease.onLost(() -> require(false, "I18", "%s has lost %s", instance.process, record.name));
+			lease.onLost(() -> require(mayFail(), "I18", "%s has lost %s", instance.process, record.name));
 		}
 
-		long token() {
-			return this.lease.fencingToken().value();
+		/** The loss of the lease is checked by itself. */
+		private boolean mayFailToUse() {
+			return mayFail() || !this.lease.isHeld();
+		}
+
+		private boolean mayFail() {
+			return isBlocked(this.instance, this.record.name);
 		}
 
 		void read(Runnable next) {
-			checkRead(this.lease.checkpoint(KEY).readAsync(), this.record, next);
+			checkRead(this.lease.checkpoint(KEY).readAsync(), this.record, this::mayFailToUse, next);
 		}
 
 		void save(Runnable next) {
@@ -138,10 +160,10 @@ final class CheckedCallers {
 			Duration retention = (value % SHORT_LIVED == 0) ? Duration.ofSeconds(3) : Duration.ofDays(7);
 			long expiresAt = CheckedCallers.this.world.now() + retention.toNanos() - ChangingQuorum.SECOND;
 			this.lease.checkpoint(KEY).saveAsync(Long.toString(value), retention).whenComplete((done, failure) -> {
-				require(failure == null, "I18", "%s could not save %s: %s", this.instance.process, this.record.name,
-						failure);
-				this.record.value = value;
-				this.record.expiresAt = expiresAt;
+				require(failure == null || mayFailToUse(), "I18", "%s could not save %s: %s", this.instance.process,
+						this.record.name, failure);
+				this.record.value = (failure == null) ? value : this.record.value;
+				this.record.expiresAt = (failure == null) ? expiresAt : Math.min(expiresAt, this.record.expiresAt);
 				next.run();
 			});
 		}
@@ -160,7 +182,7 @@ final class CheckedCallers {
 		}
 
 		void release() {
-			this.record.isHeld = false;
+
 			this.record.leave();
 			this.lease.release();
 		}
@@ -179,7 +201,7 @@ final class CheckedCallers {
 		/** From when a node, or a copy of the value, may have let the value expire. */
 		private long expiresAt = Long.MAX_VALUE;
 
-		private boolean isHeld;
+		private Lease lease;
 
 		/** How many callers hold the lock or ask for it. */
 		private int callers;

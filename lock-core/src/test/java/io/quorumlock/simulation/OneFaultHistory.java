@@ -2,9 +2,12 @@ package io.quorumlock.simulation;
 
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.HashSet;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.ToIntFunction;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.simulation.ChangingQuorum.Instance;
@@ -36,6 +39,9 @@ final class OneFaultHistory {
 	private final ChangingQuorum fleet;
 
 	private final CheckedCallers callers;
+
+	/** Whether instances are cut off from different servers. */
+	private boolean isPartitioned;
 
 	OneFaultHistory(Plan plan, NodeChangeHistories variant, Trace trace) {
 		this.plan = plan;
@@ -160,10 +166,39 @@ final class OneFaultHistory {
 
 	/** Cuts each instance off from one server, which may be another one for each. */
 	private void cut(ToIntFunction<Instance> node, long nanos) {
-		List<Line> lines = this.fleet.instances.stream().map((each) -> each.lines.get(node.applyAsInt(each))).toList();
+		List<Instance> instances = this.fleet.instances;
+		int[] missed = instances.stream().mapToInt(node).toArray();
+		List<Line> lines = IntStream.range(0, missed.length)
+			.mapToObj((i) -> instances.get(i).lines.get(missed[i]))
+			.toList();
 		lines.forEach((line) -> line.isCut = true);
-		this.world.runFor(nanos);
+		if (IntStream.of(missed).distinct().count() == 1) {
+			this.world.runFor(nanos);
+			lines.forEach((line) -> line.isCut = false);
+			return;
+		}
+		this.isPartitioned = true;
+		// A node can also pass a lock on to an instance that it no longer reaches
+		for (long end = this.world.now() + nanos; this.world.now() < end; this.world.runFor(20 * MILLI)) {
+			IntStream.range(0, missed.length)
+				.forEach((i) -> noteGrants(instances.get(i), this.fleet.servers.get(missed[i])));
+		}
 		lines.forEach((line) -> line.isCut = false);
+		// The releases need a moment
+		this.world.schedule(2 * SECOND,
+				() -> this.callers.strandedGrants.keySet().removeIf((name) -> !this.isPartitioned));
+		this.isPartitioned = false;
+	}
+
+	private void noteGrants(Instance instance, Server server) {
+		String owner = instance.process.toString();
+		Stream
+			.concat(Stream.of("busy", "long0", "long1"),
+					IntStream.range(0, RARE_NAMES).mapToObj((each) -> "rare" + each))
+			.map((name) -> "sim/" + name)
+			.filter((name) -> owner.equals(server.node().holder(name)))
+			.forEach((name) -> this.callers.strandedGrants.computeIfAbsent(name, (absent) -> new HashSet<>())
+				.add(owner));
 	}
 
 	private void awaitSync() {

@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,6 +27,12 @@ class OneFaultSimulationTests {
 				simulation.acquisitions());
 		assertThat(simulation.failures()).as(() -> describe(simulation)).isEmpty();
 		assertThat(simulation.acquisitions()).isGreaterThan(100 * HISTORIES);
+	}
+
+	@ParameterizedTest
+	@ValueSource(longs = { 130, 215 })
+	void lossJustAfterAnotherServerIsBackBreaksNothing(long seed) {
+		assertThat(Simulation.run(new OneFaultHistories(), seed, 1).failures()).isEmpty();
 	}
 
 	@ParameterizedTest

@@ -86,12 +86,11 @@ final class NodeCondition {
 	}
 
 	/**
-	 * Returns for how long the node has been silent or without a connection, or zero if
-	 * it has missed no answer. Only an answer ends that time, and a new connection does
-	 * not.
+	 * Returns for how long the node has been silent or without a connection, or -1 if it
+	 * has missed no answer. Only an answer ends that time, and a new connection does not.
 	 */
 	long absentNanos() {
-		return this.isAbsent ? this.ticker.nanos() - this.absentSince : 0;
+		return this.isAbsent ? this.ticker.nanos() - this.absentSince : -1;
 	}
 
 	private void absentFor(long nanos) {

@@ -28,7 +28,7 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 		IntactNodes intact, EngineThread thread, long answerTimeoutNanos) {
 
 	/** How long an instance may need to notice that a node is back. */
-	private static final long RETURN_NANOS = 2 * DefaultTimes.LONGEST_RECONNECT_PAUSE.toNanos();
+	public static final long RETURN_NANOS = 2 * DefaultTimes.LONGEST_RECONNECT_PAUSE.toNanos();
 
 	/**
 	 * Creates the voters, and tells each link how to find out whether the other nodes can
@@ -59,13 +59,12 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 	}
 
 	/**
-	 * Returns whether the quorum has only just been lost. An operator may have stopped
-	 * one node because another is back, which this instance is about to notice.
+	 * Returns whether one of several nodes has only just failed. An operator may have
+	 * stopped it because another node is back, which not all instances have noticed yet.
 	 */
-	public boolean hasJustLostQuorum() {
-		return size() > 1 && IntStream.range(0, size())
-			.filter((node) -> !abstains(node) && hasAnsweredLately(node))
-			.count() >= this.quorum;
+	public boolean hasNodeJustFailed() {
+		return size() > 1 && (this.guard.hasNoticedLossWithin(RETURN_NANOS) || IntStream.range(0, size())
+			.anyMatch((node) -> link(node).absentNanos() >= 0 && hasAnsweredLately(node)));
 	}
 
 	boolean hasAnsweredLately(int node) {
