@@ -224,6 +224,21 @@ class OneFaultTests {
 		assertThat(IntStream.of(grants)).allMatch((each) -> each > mean * 2 / 3, "is near " + mean);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "2, 1", "2, 20", "6, 1", "6, 20" })
+	void splitVoteEndsAlthoughEachInstanceIsNearAnotherNode(int count, int distanceMillis) {
+		List<Instance> instances = start(count);
+		for (int i = 0; i < count; i++) {
+			instances.get(i).connections.get(2).refuse();
+			instances.get(i).lines.get(i % 2).distance = distanceMillis * MILLI;
+		}
+		for (int round = 0; round < 20; round++) {
+			instances.forEach((instance) -> this.callers.get(instance, "x", Duration.ofSeconds(5), Holder::release));
+			pass(6 * SECOND);
+		}
+		assertThat(this.callers.grants).isEqualTo(20L * count);
+	}
+
 	private void compete(Instance instance, long holdNanos, int[] grants, int index) {
 		this.callers.get(instance, "x", Duration.ofSeconds(20), (holder) -> {
 			grants[index]++;

@@ -58,6 +58,15 @@ final class Backoff {
 	}
 
 	/**
+	 * Returns for how long a waiter keeps a minority of grants. The holder may need them,
+	 * so the pause is never longer than with the default settings.
+	 */
+	long pauseWithGrantsNanos() {
+		RetrySettings usual = RetrySettings.DEFAULTS;
+		return Math.min(pauseNanos(1), (long) (usual.intervalNanos(1) * (1 - usual.jitter() * chance())));
+	}
+
+	/**
 	 * Raises the lock's level after a hard acquisition, or lowers it after an easy one.
 	 */
 	void succeeded(LockName lock, int failed) {

@@ -82,6 +82,7 @@ final class QueuedAttempt extends Attempt {
 	QueuedAttempt replacedFor(QuorumLease next) {
 		QueuedAttempt replacement = new QueuedAttempt(this.acquisition, this.request, next, this.group, this.messages);
 		replacement.hasPlace = true;
+
 		return replacement;
 	}
 
@@ -166,14 +167,14 @@ final class QueuedAttempt extends Attempt {
 		}
 		// A late vote must not delay the next voting round, as the other nodes may be
 		// free
-		long nanos = this.votes.includes(Vote.GRANTED) ? this.acquisition.pauseNanos(1)
+		long nanos = this.votes.includes(Vote.GRANTED) ? this.acquisition.backoff().pauseWithGrantsNanos()
 				: Math.max(0, untilFree() - (now - this.inLineSince));
 		this.acquisition.after(Math.min(this.acquisition.leftNanos(), nanos), this::endPause);
 	}
 
 	/** Returns the pause in line, which is shorter if the holder's lease ends sooner. */
 	private long untilFree() {
-		long pause = this.acquisition.pauseNanos(this.request.backoffStep(++this.pauses) + HEAD_START);
+		long pause = this.acquisition.backoff().pauseNanos(this.request.backoffStep(++this.pauses) + HEAD_START);
 		Duration remaining = this.votes.untilFree();
 		boolean sooner = remaining.compareTo(Duration.ZERO) > 0
 				&& remaining.compareTo(Duration.ofNanos(pause - OVER_NANOS)) < 0;
@@ -220,7 +221,8 @@ final class QueuedAttempt extends Attempt {
 	}
 
 	private long distance(long highestToken, long rise) {
-		return this.acquisition.tokens().distance(highestToken, rise, this.roundTripMicros, this.acquisition::chance);
+		return this.acquisition.tokens()
+			.distance(highestToken, rise, this.roundTripMicros, this.acquisition.backoff()::chance);
 	}
 
 	/** Counts the vote of a node that has granted the lock from its queue. */

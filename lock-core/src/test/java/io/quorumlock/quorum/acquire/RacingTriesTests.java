@@ -69,7 +69,12 @@ class RacingTriesTests {
 		cluster.pass(Duration.ofMillis(100));
 		assertThat(held.lease().isHeld()).isTrue();
 		cluster.host(1).stop();
-		Call call = new Call(cluster.client(), LeaseRequest.of("job"));
+		Cluster.Client rival = cluster.client();
+		// In the first second of an outage, the grant may be one whose release is late
+		Call first = new Call(rival, LeaseRequest.of("job"));
+		cluster.pass(Duration.ofMillis(1600));
+		assertThat(first.result()).isInstanceOf(AcquireResult.Contended.class);
+		Call call = new Call(rival, LeaseRequest.of("job"));
 		cluster.pass(Duration.ofMillis(400));
 		assertThat(call.result()).isInstanceOf(AcquireResult.Contended.class);
 	}
