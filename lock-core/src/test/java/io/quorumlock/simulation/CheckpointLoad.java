@@ -15,7 +15,9 @@ import io.quorumlock.simulation.ChangingQuorum.Instance;
 
 /**
  * Reads and saves checkpoints in a {@link NodeChangeHistory}. A few are used all the
- * time, and the others so rarely that only the copying brings them to a new node.
+ * time, and the others so rarely that only the copying brings them to a new node. Calls
+ * may fail here, because several faults may strike at once. A {@link OneFaultHistory}
+ * checks that they do not with one.
  */
 final class CheckpointLoad {
 

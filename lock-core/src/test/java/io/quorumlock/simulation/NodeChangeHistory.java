@@ -55,7 +55,7 @@ final class NodeChangeHistory {
 		this.world = new World(plan.seed(), trace);
 		this.random = this.world.random().split();
 		this.fleet = new ChangingQuorum(this.world, variant, (this.random.nextBoolean() ? 2 : 20) * MILLI);
-		this.oracle = new SavedStateOracle(this.fleet);
+		this.oracle = new SavedStateOracle(this.fleet, plan.faults().isEmpty());
 		this.load = new CheckpointLoad(this.oracle, this.world);
 	}
 
@@ -135,7 +135,7 @@ final class NodeChangeHistory {
 	private void emptyRepeatedly(Server server) {
 		do {
 			lose(server, this.random.nextBoolean() ? server.node()::wipe : () -> server.host().restart(false));
-			this.oracle.reachesAll = this.plan.faults().isEmpty();
+
 			watch(this.random.nextLong(8 * SECOND));
 		}
 		while (this.random.nextBoolean());
@@ -173,10 +173,10 @@ final class NodeChangeHistory {
 	/** Keeps only one server, sees that the nodes do not get in sync, and goes back. */
 	private void takeTooLargeAStep(Server kept) {
 		List.copyOf(this.fleet.instances).forEach(this.fleet::stop);
+		this.oracle.promisesReads = false;
 		Instance mistaken = this.fleet.start(plus(List.of(kept), 2), 2, true);
 		this.world.runFor(60 * SECOND);
 		mistaken.inSync().forEach(this.oracle::requireState);
-		this.oracle.promisesReads = false;
 		this.load.use(mistaken, CheckpointLoad.NAMES);
 		this.world.runFor(10 * SECOND);
 		this.fleet.stop(mistaken);
@@ -198,7 +198,8 @@ final class NodeChangeHistory {
 	/** Replaces the instances one by one, or now and then stops them all first. */
 	private void deploy(List<Server> next, int needed, boolean copies) {
 		List<Instance> former = new ArrayList<>(this.fleet.instances);
-		// Nothing tells of a rollback to 1.0-rc2 that no present instance has met
+		// Nothing tells of a rollback to 1.0-rc2 that no present instance has met; see
+		// the end of upgrading.adoc
 		boolean areKnown = former.stream().allMatch((each) -> each.connections.get(0) instanceof SyncableNode);
 		if (areKnown && this.random.nextInt(3) == 0) {
 			former.forEach(this.fleet::stop);
@@ -245,7 +246,7 @@ final class NodeChangeHistory {
 		this.oracle.requireQuorum(this.listed, this.quorum);
 		this.hasLoss = false;
 		this.oracle.promisesReads = true;
-		this.oracle.reachesAll = false;
+
 		this.world.runUntil(this.healedAt);
 		this.oracle.requireQuorum(this.listed, this.quorum);
 	}

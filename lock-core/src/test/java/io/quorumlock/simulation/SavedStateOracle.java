@@ -39,20 +39,25 @@ final class SavedStateOracle {
 	 */
 	private final Map<SimulatedProcess, Map<Server, Map<String, Long>>> owedAtScan = new HashMap<>();
 
-	/** Whether each instance reaches all its servers, and so finds the latest values. */
-	boolean reachesAll;
+	/**
+	 * Whether no message is late or lost by chance. A pass that misses a server may copy
+	 * an outdated value, which no read returns without a second fault.
+	 */
+	private final boolean isCalm;
 
 	/**
 	 * Whether the conditions of I17 have held since the nodes were last in sync. They do
 	 * not if the operator ignores the guide, or after a second fault: a node that is in
-	 * sync stays silent for the store timeout while another has lost data.
+	 * sync stays silent for the store timeout while another has lost data. See
+	 * guarantees.adoc#one-server.
 	 */
 	boolean promisesReads = true;
 
 	long grants;
 
-	SavedStateOracle(ChangingQuorum quorum) {
+	SavedStateOracle(ChangingQuorum quorum, boolean isCalm) {
 		this.quorum = quorum;
+		this.isCalm = isCalm;
 	}
 
 	long value(String name) {
@@ -90,7 +95,8 @@ final class SavedStateOracle {
 		require(name.startsWith("sim/") || name.startsWith("/"), "S2", "%s belongs to another application", name);
 		require(copy.saved().compareTo(target.node().value(id).saved()) >= 0, "I12", "%s went back on %s", id, target);
 		long due = this.owedAtScan.get(target.node().client).get(target).getOrDefault(name, 0L);
-		require(!this.reachesAll || number(copy.saved()) >= due, "S2", "%s got %s instead of %d", target, copy, due);
+		require(!this.isCalm || !this.promisesReads || number(copy.saved()) >= due, "S2", "%s got %s instead of %d",
+				target, copy, due);
 		long shift = this.quorum.servers.stream()
 			.filter((source) -> source.node().value(id).saved().equals(copy.saved()))
 			.mapToLong((source) -> Math.abs(end(source, source.node().value(id)) - end(target, copy)))
