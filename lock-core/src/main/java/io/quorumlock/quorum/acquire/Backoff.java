@@ -58,8 +58,9 @@ final class Backoff {
 	}
 
 	/**
-	 * Returns for how long a waiter keeps a minority of grants. The holder may need them,
-	 * so the pause is never longer than with the default settings.
+	 * Returns the pause of a waiter that has a minority of grants and sees no holder. A
+	 * holder may need them all the same, so the pause is never longer than with the
+	 * default settings.
 	 */
 	long pauseWithGrantsNanos() {
 		RetrySettings usual = RetrySettings.DEFAULTS;

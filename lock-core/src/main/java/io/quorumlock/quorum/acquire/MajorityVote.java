@@ -237,7 +237,7 @@ final class MajorityVote {
 	void discountLostData() {
 		for (int node = 0; node < this.votes.length; node++) {
 			if (isGranted(node) && this.nodes.intact().hasLostData(node)) {
-				this.votes[node] = Vote.QUARANTINED;
+				this.votes[node] = Vote.UNABLE;
 				this.details[node] = "it has lost data, so its vote needs the answers of the nodes that are in sync";
 			}
 		}

@@ -35,6 +35,9 @@ final class QueuedAttempt extends Attempt {
 	 */
 	private static final int HEAD_START = 3;
 
+	/** The longest pause of an attempt that has grants which a holder lacks. */
+	private static final long BESIDE_HOLDER_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
 	private final QuorumRequest request;
 
 	private final NodeMessageDispatcher messages;
@@ -43,6 +46,9 @@ final class QueuedAttempt extends Attempt {
 	private @Nullable MajorityVote inLineAfter;
 
 	private long inLineSince;
+
+	/** The voting round before the last pause, if it had a minority of grants. */
+	private @Nullable MajorityVote withGrants;
 
 	private int pauses;
 
@@ -111,7 +117,9 @@ final class QueuedAttempt extends Attempt {
 	@Override
 	void proposeAgain() {
 		if (this.hasPlace) {
-			keepPlace();
+			// It is this attempt's turn, so it overtakes as few waiters as possible
+			this.hasPlace = false;
+			proposeAbove(this.votes.highestToken());
 			return;
 		}
 		boolean isFirst = this.formerHighestToken == 0;
@@ -145,14 +153,19 @@ final class QueuedAttempt extends Attempt {
 		}
 	}
 
-	/**
-	 * Raises the token as little as possible, so that the attempt stays ahead of those
-	 * that came later.
-	 */
+	/** Raises the token so that the attempt stays ahead of those that came later. */
 	private void keepPlace() {
 		this.hasPlace = false;
-		this.acquisition
-			.sawToken(this.votes.highestToken() + TokenClock.distanceAtHead(this.acquisition.elapsedNanos()));
+		returnToHead(this.votes.highestToken());
+	}
+
+	private void returnToHead(long highestToken) {
+		proposeAbove(highestToken + this.acquisition.tokens()
+			.distanceAtHead(highestToken, this.acquisition.elapsedNanos(), this.acquisition.backoff().chance()));
+	}
+
+	private void proposeAbove(long token) {
+		this.acquisition.sawToken(token);
 		this.acquisition.assignLowestToken(this.lease);
 		askNodes();
 	}
@@ -167,8 +180,11 @@ final class QueuedAttempt extends Attempt {
 		}
 		// A late vote must not delay the next voting round, as the other nodes may be
 		// free
-		long nanos = this.votes.includes(Vote.GRANTED) ? this.acquisition.backoff().pauseWithGrantsNanos()
-				: Math.max(0, untilFree() - (now - this.inLineSince));
+		long nanos = Math.max(0, untilFree() - (now - this.inLineSince));
+		if (this.votes.includes(Vote.GRANTED)) {
+			boolean soon = this.votes.isPassedOn() || this.votes.isSplit();
+			nanos = soon ? this.acquisition.backoff().pauseWithGrantsNanos() : Math.min(nanos, BESIDE_HOLDER_NANOS);
+		}
 		this.acquisition.after(Math.min(this.acquisition.leftNanos(), nanos), this::endPause);
 	}
 
@@ -181,12 +197,18 @@ final class QueuedAttempt extends Attempt {
 		return sooner ? remaining.toNanos() + OVER_NANOS : pause;
 	}
 
-	/** If one node has passed the lock on, the messages of the others may be lost. */
+	/**
+	 * Steps aside only if a second voting round has confirmed the first. Otherwise, the
+	 * lock may be on its way to this attempt, or the line may move quickly enough anyway.
+	 */
 	private void endPause() {
+		MajorityVote former = this.withGrants;
+		this.withGrants = this.votes.includes(Vote.GRANTED) ? this.votes : null;
 		if (this.acquisition.leftNanos() <= 0) {
 			fail();
 		}
-		else if (this.votes.includes(Vote.GRANTED) && !this.votes.isPassedOn()) {
+		else if (former != null && this.withGrants != null && !this.votes.isPassedOn()
+				&& (former.rival() == this.votes.rival() || (former.isSplit() && this.votes.isSplit()))) {
 			this.acquisition.stepAside(this);
 		}
 		else {
@@ -217,10 +239,7 @@ final class QueuedAttempt extends Attempt {
 		long rise = (this.formerHighestToken != 0) ? Math.max(0, highestToken - this.formerHighestToken) : 0;
 		this.formerHighestToken = highestToken;
 		this.roundTripMicros = this.acquisition.votingRoundMicros();
-		return distance(highestToken, rise);
-	}
 
-	private long distance(long highestToken, long rise) {
 		return this.acquisition.tokens()
 			.distance(highestToken, rise, this.roundTripMicros, this.acquisition.backoff()::chance);
 	}
@@ -236,9 +255,9 @@ final class QueuedAttempt extends Attempt {
 
 	/**
 	 * Proposes a higher token after a node has said that the token has become too low for
-	 * its queue. The attempt has been overtaken, so it takes the lowest token that it
-	 * knows of, which puts it at the head of the queue again. An attempt with grants
-	 * waits for its pause, because two of them would keep overtaking each other.
+	 * its queue. The attempt has been overtaken, so it returns to the head of the queue.
+	 * An attempt with grants waits for its pause, because two of them would keep
+	 * overtaking each other.
 	 */
 	void passedOver(NodeMessage.Refused message) {
 		if (this.state != State.ASKING || this.hasGrants || message.token() != this.lease.token()
@@ -250,10 +269,7 @@ final class QueuedAttempt extends Attempt {
 			this.votingRoundsLeft = MAX_VOTING_ROUNDS;
 		}
 		if (this.votingRoundsLeft > 0) {
-			this.acquisition
-				.sawToken(message.highestToken() + TokenClock.distanceAtHead(this.acquisition.elapsedNanos()));
-			this.acquisition.assignLowestToken(this.lease);
-			askNodes();
+			returnToHead(message.highestToken());
 		}
 	}
 

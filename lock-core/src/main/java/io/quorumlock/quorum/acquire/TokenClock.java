@@ -25,7 +25,7 @@ final class TokenClock {
 	private static final long LINE_LENGTH = 256;
 
 	/** Over how many tokens the waiters spread that return to the head of the line. */
-	private static final long HEAD_LENGTH = 64;
+	private static final long HEAD_LENGTH = 20_000;
 
 	private final Ticker ticker;
 
@@ -73,11 +73,17 @@ final class TokenClock {
 
 	/**
 	 * Returns how far above a lock's highest token a waiter returns to the line after it
-	 * was overtaken. Of several such waiters, the one that has waited longest comes
-	 * first.
+	 * was overtaken. Those that have waited longer come first. They lie far apart, or the
+	 * tokens that one of them reserves would overtake all others again. If the highest
+	 * token is ahead of the clock, they stay within the line that {@link #distance}
+	 * forms.
+	 * @param chance a random number from 0 to 1
 	 */
-	static long distanceAtHead(long waitedNanos) {
-		return Math.max(0, HEAD_LENGTH - Math.round(4 * Math.log1p(waitedNanos / 1e6)));
+	long distanceAtHead(long highestToken, long waitedNanos, double chance) {
+		// Falls from 1 to 0 in about two hours
+		double youth = Math.max(0, 1 - Math.log1p(waitedNanos / 1e6) / 16);
+		long length = (highestToken - this.ticker.wallMicros() < HEAD_LENGTH) ? HEAD_LENGTH : LINE_LENGTH / 4;
+		return (long) (length * (0.8 * youth + 0.2 * chance));
 	}
 
 	/**

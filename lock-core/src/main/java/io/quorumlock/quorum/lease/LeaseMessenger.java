@@ -48,6 +48,22 @@ public final class LeaseMessenger {
 		}
 	}
 
+	/**
+	 * Releases an ended lease on the nodes whose votes it lacks. Such a node could still
+	 * grant it from its queue, and would then keep the lock from the successor.
+	 */
+	static void leaveQueues(QuorumLease lease) {
+		for (int node = 0; node < lease.group().nodes().size(); node++) {
+			Session session = lease.heldUnder(node);
+			if (session != null && !lease.voterSet().includes(node)) {
+				for (String name : lease.names()) {
+					lease.group().sessions().release(node, session, lease.number(), name, (answer) -> {
+					});
+				}
+			}
+		}
+	}
+
 	/** Tells the links that the caller has stopped waiting for their votes. */
 	static void noteCallerGaveUp(QuorumLease lease) {
 		VotingNodes nodes = lease.group().nodes();
