@@ -1,7 +1,9 @@
 package io.quorumlock.benchmark.quorum;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -36,12 +38,23 @@ final class QuorumCalls {
 	}
 
 	private static Load connect(Situation situation, Keys keys, Library library, List<String> nodes) {
+		if (situation.isContended()) {
+			return compete(Stream.generate(() -> start(nodes)).limit(situation.threads()).toList());
+		}
 		if (library == Library.QUORUM_LOCK) {
 			ConfigurableApplicationContext context = start(nodes);
 			return load(situation, keys, context.getBean(Payments.class)::pay, context::close);
 		}
 		LockClient client = library.connect(nodes);
 		return load(situation, keys, (order) -> client.acquire("payments:" + order).run(), client::close);
+	}
+
+	private static Load compete(List<ConfigurableApplicationContext> instances) {
+		List<Load.Caller> callers = instances.stream()
+			.map((instance) -> instance.getBean(Payments.class))
+			.map((payments) -> caller(payments::pay, (call) -> 0))
+			.toList();
+		return new Load(callers, Duration.ZERO, () -> instances.forEach(ConfigurableApplicationContext::close));
 	}
 
 	private static ConfigurableApplicationContext start(List<String> nodes) {
@@ -55,16 +68,22 @@ final class QuorumCalls {
 
 	private static Load load(Situation situation, Keys keys, Payment payment, Runnable close) {
 		int threads = situation.threads();
-		List<Load.Caller> callers = IntStream.range(0, threads).<Load.Caller>mapToObj((thread) -> (call) -> {
+		List<Load.Caller> callers = IntStream.range(0, threads)
+			.mapToObj((thread) -> caller(payment, (call) -> keys.of(call) * threads + thread))
+			.toList();
+		return new Load(callers, situation.pause(), close);
+	}
+
+	private static Load.Caller caller(Payment payment, LongUnaryOperator orders) {
+		return (call) -> {
 			try {
-				payment.pay(keys.of(call) * threads + thread);
+				payment.pay(orders.applyAsLong(call));
 				return true;
 			}
 			catch (RuntimeException ex) {
 				throw new Load.FailedCallException(ex);
 			}
-		}).toList();
-		return new Load(callers, situation.pause(), close);
+		};
 	}
 
 	/** Locks an order, and releases it. */

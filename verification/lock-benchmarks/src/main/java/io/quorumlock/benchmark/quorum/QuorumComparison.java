@@ -85,7 +85,10 @@ public final class QuorumComparison {
 	 * @param report receives the figures
 	 */
 	public static void run(String ids, Turns turns, Report report) {
-		List<String> known = Stream.of(Situation.values()).map(Situation::id).toList();
+		List<String> known = Stream.of(Situation.values())
+			.filter((situation) -> !situation.isContended() || LibraryVersion.baseline().isPresent())
+			.map(Situation::id)
+			.toList();
 		List<String> selected = ids.isEmpty() ? known : List.of(ids.split(",", -1));
 		Assert.isTrue(known.containsAll(selected),
 				() -> "Expected some of the situations " + known + ", but got " + ids);
@@ -112,7 +115,8 @@ public final class QuorumComparison {
 	private List<Contestant> contestants(Situation situation) {
 		Contestant second = this.baseline.map((version) -> new Contestant(Library.QUORUM_LOCK, version))
 			.orElseGet(() -> new Contestant(situation.hasFault() ? Library.IMPATIENT_REDISSON : Library.REDISSON));
-		return List.of(new Contestant(Library.QUORUM_LOCK), second, new Contestant(Library.BARE_REDLOCK));
+		return situation.isContended() ? List.of(new Contestant(Library.QUORUM_LOCK), second)
+				: List.of(new Contestant(Library.QUORUM_LOCK), second, new Contestant(Library.BARE_REDLOCK));
 	}
 
 	private Standings measure(Situation situation) {
@@ -129,7 +133,8 @@ public final class QuorumComparison {
 						entry.label() + " has failed");
 			}
 			quorums.forEach((quorum) -> situation.strike(quorum.server(0), this.network));
-			Standings standings = addColumns(this.turns.measure(entries), situation);
+			Standings standings = addColumns(this.turns.measure(entries), situation,
+					entries.get(entries.size() - 1).label());
 			this.jvms.values().forEach(RemoteRunner::disconnect);
 			return standings;
 		}
@@ -156,13 +161,13 @@ public final class QuorumComparison {
 		return new Entry(contestant.label(), (length) -> jvm.run(task, length));
 	}
 
-	private static Standings addColumns(Standings standings, Situation situation) {
+	private static Standings addColumns(Standings standings, Situation situation, String reference) {
 		ToDoubleFunction<Round> speed = situation.pause().isZero() ? Round::rate : (round) -> 1 / round.medianMillis();
 		return standings.column("Calls per second", Round::rate)
 			.durations()
 			.column("Processor time [µs]", Round::processorMicros)
 			.column("Allocation [kB]", Round::allocatedKilobytes)
-			.ratio("Relative to the limit", Library.BARE_REDLOCK.title(), speed)
+			.ratio("Relative to the " + (situation.isContended() ? "baseline" : "limit"), reference, speed)
 			.total("Failed calls", Round::failedCalls);
 	}
 
