@@ -61,7 +61,7 @@ final class Conditions {
 	 */
 	void empties(SimulatedHost host) {
 		this.emptiedAt.put(host, this.world.now());
-		if (this.plan.has(Fault.SHORT_GUARDS)) {
+		if (this.plan.has(Fault.SHORT_GUARDS) || !isExclusive()) {
 			leasesEndEarly();
 		}
 	}
@@ -72,6 +72,10 @@ final class Conditions {
 	 * (the further conditions of guarantees.adoc#different-guards).
 	 */
 	void restarts(SimulatedHost host) {
+		if (!isExclusive()) {
+			// In a quarantine, each of two holders still counts its earlier vote
+			leasesEndEarly();
+		}
 		Long emptied = this.emptiedAt.get(host);
 		if (emptied != null && this.plan.has(Fault.SHORT_NEIGHBOR)) {
 			this.exclusiveFrom = Math.max(this.exclusiveFrom, emptied + LEASE_NANOS);

@@ -127,12 +127,12 @@ final class RollCallHistory {
 				this.oracle.loseData(host.node(), () -> host.node().emptyTable(this.random.nextBoolean()));
 			case NODE_DATA_LOSS, NODE_CRASH -> {
 				host.crash();
-				later((fault == Fault.NODE_CRASH) ? () -> host.restart(true)
+				later((fault == Fault.NODE_CRASH) ? () -> restart(host, () -> host.restart(true))
 						: () -> loseAll(host, () -> host.restart(false)));
 			}
 			case TAIL_LOST, OLDER_DATA -> {
 				Runnable data = (fault == Fault.TAIL_LOST) ? host.node().snapshot() : host.node().replica();
-				later(() -> this.oracle.loseData(host.node(), () -> host.restart(data)));
+				later(() -> restart(host, () -> this.oracle.loseData(host.node(), () -> host.restart(data))));
 			}
 			case NODE_STOP -> {
 				host.stop();
@@ -142,6 +142,11 @@ final class RollCallHistory {
 		}
 	}
 
+	private void restart(SimulatedHost host, Runnable restart) {
+		this.oracle.conditions().restarts(host);
+		restart.run();
+	}
+
 	private void loseAll(SimulatedHost host, Runnable loss) {
 		this.oracle.conditions().empties(host);
 		this.oracle.loseData(host.node(), loss);
@@ -149,6 +154,10 @@ final class RollCallHistory {
 
 	/** A view that could end a quarantine must have everybody who relies on it. */
 	private void requireCompleteViews() {
+		if (!this.oracle.conditions().isExclusive()) {
+			// The node may have forgotten the longest guard
+			return;
+		}
 		for (int node = 0; node < this.hosts.size(); node++) {
 			if (!this.lifters.isEmpty() && this.lifters.get(node).hasGoodList()) {
 				requireMembers(node, null);

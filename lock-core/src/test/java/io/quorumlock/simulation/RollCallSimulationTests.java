@@ -26,6 +26,11 @@ class RollCallSimulationTests {
 	private static final long WEIGHT = 100;
 
 	@Test
+	void restartJustAfterTheLongestGuardWasLostBreaksNothing() {
+		assertThat(Simulation.run(new RollCallHistories(), 1799101274632L, 1).failures()).isEmpty();
+	}
+
+	@Test
 	void historiesBreakNothing() {
 		// Only about one in 150 of these short histories has a stale write
 		Simulation simulation = Simulation.runUntil(new RollCallHistories(), Cases.seed(), HISTORIES,

@@ -79,6 +79,11 @@ public class SimulationTests {
 	}
 
 	@Test
+	void quarantineJustAfterAJumpOfTheClockBreaksNothing() {
+		assertThat(Simulation.run(new Production(), 1799101269734L, 1).failures()).isEmpty();
+	}
+
+	@Test
 	void leaseOfARoleThatExpiresDuringTheDrainBreaksNothing() {
 		assertThat(Simulation.run(new Production(), 990, 1).failures()).isEmpty();
 	}
