@@ -3,11 +3,15 @@ package io.quorumlock.simulation;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
+import io.quorumlock.node.Operation;
+import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.settings.QuorumSettings;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -51,6 +55,27 @@ class CrowdTests {
 		}
 		run(nodes, dead, 10, LockName.of("x", List.of("a", "b")), latencyMillis);
 		assertThat(grantsSoFar).hasSize(SECONDS / 2).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void reservationThatIsHandedOverLeavesTheQueueOfTheThirdNode() {
+		ChangingQuorum fleet = new ChangingQuorum(this.world, new NodeChangeHistories(), MILLI);
+		ChangingQuorum.Instance instance = fleet.start(fleet.addServers(3), 2, true);
+		this.world.runFor(60 * SECOND);
+		// Each key can be reserved, but no two nodes have both of them free
+		SessionId rival = new SessionId("rival");
+		Map<Integer, String> taken = Map.of(0, "sim/x/a", 1, "sim/x/b");
+		taken.forEach((node, name) -> fleet.servers.get(node)
+			.node()
+			.run(List.of(new Operation.Open(rival, 60_000, "rival", "replies"),
+					new Operation.Regrant(rival, 1, name, 5, 5)), 1));
+		compete(instance, LeaseRequest.of(LockName.of("x", List.of("a", "b"))));
+		this.world.runFor(SECOND);
+		assertThat(this.grants).isZero();
+		taken.forEach(
+				(node, name) -> fleet.servers.get(node).node().run(List.of(new Operation.Release(rival, 1, name)), 1));
+		this.world.runFor(SECOND);
+		assertThat(this.grants).isPositive();
 	}
 
 	private void run(int nodes, int dead, int instances, LockName lock, int latencyMillis) {
