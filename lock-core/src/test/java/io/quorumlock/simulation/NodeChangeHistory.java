@@ -161,13 +161,15 @@ final class NodeChangeHistory {
 					writer.lines.get(node).nextDelay = 4700 * MILLI;
 				}
 				else {
-					cut(writer.connections.get(node), 10 * MILLI);
+					// The writer would repeat its save if it reached the server
+					cut(writer.connections.get(node), 4800 * MILLI);
 				}
 			}
 		});
 		this.world.runFor(200 * MILLI);
 		lose(server, () -> server.host().restart(false));
 		this.healedAt = this.world.now() + 5 * SECOND;
+		this.oracle.promisesReads = false;
 	}
 
 	/** Keeps only one server, sees that the nodes do not get in sync, and goes back. */

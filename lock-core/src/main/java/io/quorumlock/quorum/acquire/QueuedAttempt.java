@@ -52,6 +52,8 @@ final class QueuedAttempt extends Attempt {
 
 	private int pauses;
 
+	private boolean hasSteppedAside;
+
 	/**
 	 * Whether the attempt has waited in line, and has not had to raise its token since.
 	 */
@@ -88,6 +90,7 @@ final class QueuedAttempt extends Attempt {
 	QueuedAttempt replacedFor(QuorumLease next) {
 		QueuedAttempt replacement = new QueuedAttempt(this.acquisition, this.request, next, this.group, this.messages);
 		replacement.hasPlace = true;
+		replacement.hasSteppedAside = true;
 
 		return replacement;
 	}
@@ -139,18 +142,33 @@ final class QueuedAttempt extends Attempt {
 			this.hasPlace |= this.votes.isInLine();
 			waitInLine();
 		}
-		else if (this.hasPlace) {
-			if (!awaitsVotes()) {
-				keepPlace();
-			}
+		else if (!awaitsVotes()) {
+			enterQueues();
+		}
+	}
+
+	/** Proposes a higher token, because the last one was too low for the queues. */
+	private void enterQueues() {
+		boolean keepsPlace = this.hasPlace && areNodesOutOfStep();
+		this.hasPlace = false;
+		if (keepsPlace) {
+			returnToHead(this.votes.highestToken());
 		}
 		else {
-			// The proposed token was too low for the lease to enter the queues
+
 			this.acquisition.sawToken(this.votes.highestToken() + Math.max(lead(), distanceAfterVotingRound()));
 			this.outrun = true;
 			this.outrunAt = this.group.thread().nanos();
 			proposeToken();
 		}
+	}
+
+	/**
+	 * Returns whether the nodes seem to have granted the lock to different leases. A
+	 * winner may then have overtaken many waiters at once.
+	 */
+	private boolean areNodesOutOfStep() {
+		return this.hasSteppedAside || (this.group.nodes().size() > 1 && this.votes.holder() == null);
 	}
 
 	/** Raises the token so that the attempt stays ahead of those that came later. */
@@ -268,8 +286,15 @@ final class QueuedAttempt extends Attempt {
 			// Otherwise the attempt may stay out of the queue until its timer fires
 			this.votingRoundsLeft = MAX_VOTING_ROUNDS;
 		}
-		if (this.votingRoundsLeft > 0) {
+		if (this.votingRoundsLeft <= 0) {
+			return;
+		}
+		if (areNodesOutOfStep()) {
 			returnToHead(message.highestToken());
+		}
+		else {
+			proposeAbove(message.highestToken() + this.acquisition.tokens()
+				.distance(message.highestToken(), 0, this.roundTripMicros, this.acquisition.backoff()::chance));
 		}
 	}
 

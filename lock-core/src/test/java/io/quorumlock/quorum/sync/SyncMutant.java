@@ -65,13 +65,13 @@ public final class SyncMutant extends NodeChangeHistories {
 				return false;
 			}
 		}));
-		all.add(instance("the pass does not wait for saves under way", new SyncRules() {
+		all.add(instance("the pass does not wait for saves under way", new WithoutFloor() {
 			@Override
 			boolean isSettled(Answer.SyncStatus status, long longestSaveMicros) {
 				return super.isSettled(status, 0);
 			}
 		}));
-		all.add(instance("a node in quarantine gets the mark", new SyncRules() {
+		all.add(instance("a node in quarantine gets the mark", new WithoutFloor() {
 			@Override
 			boolean isSettled(Answer.SyncStatus status, long longestSaveMicros) {
 				return status.nodeMicros() - status.incarnation() >= longestSaveMicros;
@@ -193,6 +193,18 @@ public final class SyncMutant extends NodeChangeHistories {
 	@Override
 	public String toString() {
 		return this.name;
+	}
+
+	/**
+	 * Lets the health show an early mark, which the wait for the token floor would hide.
+	 */
+	private static class WithoutFloor extends SyncRules {
+
+		@Override
+		long floorAheadMicros(Answer.VotingStatus status) {
+			return 0;
+		}
+
 	}
 
 }
