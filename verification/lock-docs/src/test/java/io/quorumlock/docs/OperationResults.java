@@ -76,7 +76,8 @@ final class OperationResults {
 
 			One of three Redis servers was emptied, while one thread took 500 locks a second (`-Dworkloads=node-sync`).
 			Each saved value had 100 bytes, and the time includes the quarantine. The copying takes longer with distant
-			nodes, and its requests grow with the square of their number.
+			nodes, and its requests grow with the square of their number. The node is in sync when the copying has
+			ended and one restart guard has passed.
 			""";
 
 	private static final String TOKEN = "Token of `FencedRedis`";

@@ -14,6 +14,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.redis.RedisLocks;
 import io.quorumlock.redis.script.LeaseScript;
+import io.quorumlock.status.NodeSyncStatus;
 import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 
@@ -50,13 +51,13 @@ final class NodeSyncCost implements AutoCloseable {
 			this.fleet
 				.add(RedisLocks.builder().nodes(this.quorum.uris().toArray(String[]::new)).namespace("shop").connect());
 		}
-		while (!areInSync()) {
+		while (!haveState()) {
 			TimeUnit.SECONDS.sleep(2);
 		}
 	}
 
 	static Figures measure() throws IOException, InterruptedException {
-		Figures table = new Figures("Saved values", "Instances", "In sync after [s]", "Added traffic [MB]",
+		Figures table = new Figures("Saved values", "Instances", "Copied after [s]", "Added traffic [MB]",
 				"99th percentile of a lock, without and with the copying [ms]");
 		addRow(table, Scale.of(10_000), 2);
 		addRow(table, Scale.of(100_000), 2);
@@ -78,7 +79,7 @@ final class NodeSyncCost implements AutoCloseable {
 			do {
 				busy.addAll(nodes.lockFor(Duration.ofSeconds(1)));
 			}
-			while (!nodes.areInSync());
+			while (!nodes.haveState());
 			double seconds = (System.nanoTime() - begun) / 1e9;
 			bytes = nodes.bytes() - bytes - seconds * bytesPerSecond;
 			quiet.addAll(nodes.lockFor(QUIET));
@@ -89,7 +90,7 @@ final class NodeSyncCost implements AutoCloseable {
 		}
 	}
 
-	private boolean areInSync() {
+	private boolean haveState() {
 		QuorumLockManager locks = this.fleet.get(0);
 		return locks.health()
 			.toCompletableFuture()
@@ -97,7 +98,12 @@ final class NodeSyncCost implements AutoCloseable {
 			.nodes()
 			.stream()
 			.allMatch((node) -> node.up()
-					&& Objects.requireNonNull(locks.engine().monitor().syncStatus().get(node.node())).inSync());
+					&& hasState(Objects.requireNonNull(locks.engine().monitor().syncStatus().get(node.node()))));
+	}
+
+	/** A node that has the state may still wait for the end of the restart guard. */
+	private static boolean hasState(NodeSyncStatus status) {
+		return status.inSync() || status.detail().contains("lock.restart-guard");
 	}
 
 	/** Lets the instances take turns, so that the copying instance is among them. */
