@@ -1,5 +1,6 @@
 package io.quorumlock.quorum.session;
 
+import java.util.Objects;
 import java.util.function.Consumer;
 
 import io.quorumlock.node.Answer;
@@ -94,6 +95,9 @@ final class Watchdog {
 	/** Whether the engine has shut down, so that no further session is opened. */
 	private boolean over;
 
+	/** Whether a renewal is due as soon as the node answers again. */
+	private boolean awaitsNode;
+
 	Watchdog(int node, NodeLink link, Sessions.Context context) {
 		this.node = node;
 		this.link = link;
@@ -165,6 +169,7 @@ final class Watchdog {
 					this.repeated = true;
 					Watchdog.this.listener.notRenewed(Watchdog.this.node);
 					tryAgain();
+					renewWhenNodeAnswers(session, answer);
 				}
 			}
 
@@ -181,6 +186,24 @@ final class Watchdog {
 		else {
 			gone(session);
 		}
+	}
+
+	/**
+	 * Repeats a missed renewal as soon as the node answers anything. The node grants
+	 * locks again from then on, and they would have the old deadline until the next try.
+	 */
+	private void renewWhenNodeAnswers(Session session, Answer missed) {
+		if (this.awaitsNode || missed instanceof Answer.Failed || missed instanceof Answer.NotSent) {
+			return;
+		}
+		this.awaitsNode = true;
+		Moment deadline = session.deadline();
+		this.link.retry(missed, this.times.lease().toNanos(), () -> {
+			this.awaitsNode = false;
+			if (!this.over && !session.isEnded() && Objects.equals(session.deadline(), deadline)) {
+				renew(session);
+			}
+		});
 	}
 
 	private void tryAgain() {
