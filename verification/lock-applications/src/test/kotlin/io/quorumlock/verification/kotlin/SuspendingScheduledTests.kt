@@ -10,6 +10,7 @@ import io.quorumlock.job.ScheduledRun
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration
 import io.quorumlock.spring.fake.FakeLeaderElection
 import io.quorumlock.spring.fake.FakeLockManager
+import io.quorumlock.testkit.Await
 import kotlinx.coroutines.Dispatchers
 import kotlinx.coroutines.delay
 import kotlinx.coroutines.withContext
@@ -34,8 +35,13 @@ internal class SuspendingScheduledTests {
 			.withUserConfiguration(FakeLockManager::class.java, FakeLeaderElection::class.java, Reports::class.java)
 			.withBean(TickingScheduler::class.java)
 			.run { context ->
-				context.getBean(TickingScheduler::class.java).tick()
-				val seen = context.getBean(Reports::class.java).seen.get().map { it.dueAt().atZone(ZoneId.systemDefault()) }
+				val reports = context.getBean(Reports::class.java)
+				// A trigger is skipped while the job's first poll has the lock
+				Await.until("the job has run") {
+					context.getBean(TickingScheduler::class.java).tick()
+					reports.seen.isDone
+				}
+				val seen = reports.seen.get().map { it.dueAt().atZone(ZoneId.systemDefault()) }
 				assertThat(seen).hasSize(3).containsOnly(Year.from(seen[0]).atDay(1).atStartOfDay(seen[0].zone))
 			}
 	}
