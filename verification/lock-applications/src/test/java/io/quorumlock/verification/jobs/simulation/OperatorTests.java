@@ -52,8 +52,8 @@ class OperatorTests extends AbstractScenarioTests {
 		this.deployment.runTo("08:01");
 		this.deployment.start(Reports.class);
 		Instance behind = this.deployment.start(Reports.class);
-		behind.process().setClockAhead(seconds(-30));
 		this.deployment.runTo("08:10:10");
+		behind.process().setClockAhead(seconds(-30));
 		behind.run(() -> behind.jobs().run("report"));
 		this.deployment.runTo("08:12");
 		assertThat(this.deployment.dueTimes("report")).containsExactly(at("08:10"), at("08:10:00.001"));
