@@ -172,11 +172,6 @@ final class QueuedAttempt extends Attempt {
 	}
 
 	/** Raises the token so that the attempt stays ahead of those that came later. */
-	private void keepPlace() {
-		this.hasPlace = false;
-		returnToHead(this.votes.highestToken());
-	}
-
 	private void returnToHead(long highestToken) {
 		proposeAbove(highestToken + this.acquisition.tokens()
 			.distanceAtHead(highestToken, this.acquisition.elapsedNanos(), this.acquisition.backoff().chance()));
@@ -311,7 +306,8 @@ final class QueuedAttempt extends Attempt {
 
 	private void raiseToken() {
 		if (this.hasPlace) {
-			keepPlace();
+			this.hasPlace = false;
+			returnToHead(this.votes.highestToken());
 		}
 		else {
 			proposeToken();
