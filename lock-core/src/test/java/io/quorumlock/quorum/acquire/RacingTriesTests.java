@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.Consumer;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.engine.Call;
@@ -57,6 +58,46 @@ class RacingTriesTests {
 				run[0]++;
 				client.process().schedule(1_000_000, acquired.lease()::release);
 			}
+		});
+	}
+
+	/**
+	 * A call that was refused while its rivals still tried could lose to a later call.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "3, 0, 4", "3, 1, 3", "3, 1, 4", "3, 1, 8", "5, 1, 4", "5, 2, 4", "5, 2, 8" })
+	void callIsRefusedOnlyAfterTheWinnerHasAsked(int nodes, int dead, int instances) {
+		Cluster cluster = new Cluster(new World(nodes * 100 + dead * 10 + instances), nodes);
+		cluster.hosts().subList(0, dead).forEach(SimulatedHost::crash);
+		List<Cluster.Client> clients = new ArrayList<>();
+		for (int i = 0; i < instances; i++) {
+			clients.add(cluster.client(new Wind(cluster.world().random().split())));
+		}
+		Cluster.Client latecomer = cluster.client(new Wind(cluster.world().random().split()));
+		for (int tick = 0; tick < Cases.count(60, 600); tick++) {
+			List<AcquireResult> results = new ArrayList<>();
+			List<AcquireResult> lateResults = new ArrayList<>();
+			for (Cluster.Client client : clients) {
+				client.process().schedule(cluster.world().random().nextLong(500_000), () -> tryJob(client, (result) -> {
+					results.add(result);
+					if (results.size() == 1) {
+						latecomer.process().schedule(0, () -> tryJob(latecomer, lateResults::add));
+					}
+				}));
+			}
+			cluster.pass(TICK);
+			assertThat(results).as("tick %d", tick).hasSize(instances);
+			assertThat(results).as("tick %d", tick).filteredOn(AcquireResult.Acquired.class::isInstance).hasSize(1);
+			assertThat(lateResults).as("tick %d", tick).singleElement().isInstanceOf(AcquireResult.Contended.class);
+		}
+	}
+
+	private static void tryJob(Cluster.Client client, Consumer<AcquireResult> outcome) {
+		client.manager().engine().acquire(LeaseRequest.of("job"), Duration.ZERO, (result) -> {
+			if (result instanceof AcquireResult.Acquired acquired) {
+				client.process().schedule(TICK.toNanos() * 4 / 5, acquired.lease()::release);
+			}
+			outcome.accept(result);
 		});
 	}
 
