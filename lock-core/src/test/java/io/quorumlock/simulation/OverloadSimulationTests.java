@@ -71,6 +71,15 @@ class OverloadSimulationTests {
 		requireNoViolation(1798372050071L, List.of(Spell.STALL, Spell.LONG_LINE));
 	}
 
+	/**
+	 * In this history, the renewals that were lost on the way to a node are as many as
+	 * the node has room for, just when it is back.
+	 */
+	@Test
+	void lostRenewalsDoNotHoldAReleaseBack() {
+		requireNoViolation(1799120090233L, List.of(Spell.LASTING_OVERLOAD, Spell.RETURNING_MINORITY));
+	}
+
 	private static void playMixedSpells(long seed) {
 		SplittableRandom random = new SplittableRandom(seed);
 		requireNoViolation(seed, random.ints(3, 0, MIXED.size()).mapToObj(MIXED::get).toList());

@@ -18,6 +18,8 @@ final class BatchExchange {
 
 	private final long sentAt;
 
+	private final int room;
+
 	private boolean complete;
 
 	/** Whether the node's answers have arrived, possibly after the link gave up. */
@@ -30,8 +32,9 @@ final class BatchExchange {
 	 * Creates an exchange.
 	 * @param number a number that rises with each exchange of a link
 	 * @param sentAt when the batch was sent, on the monotonic clock
+	 * @param room how much of the node's capacity the batch takes
 	 */
-	BatchExchange(List<NodeRequest> requests, long number, long sentAt) {
+	BatchExchange(List<NodeRequest> requests, long number, long sentAt, int room) {
 		this.requests = requests;
 		Operation[] asked = new Operation[requests.size()];
 		Arrays.setAll(asked, (i) -> requests.get(i).operation());
@@ -39,6 +42,7 @@ final class BatchExchange {
 		this.operations = List.of(asked);
 		this.number = number;
 		this.sentAt = sentAt;
+		this.room = room;
 	}
 
 	List<Operation> operations() {
@@ -51,6 +55,10 @@ final class BatchExchange {
 
 	long sentAt() {
 		return this.sentAt;
+	}
+
+	int room() {
+		return this.room;
 	}
 
 	/**

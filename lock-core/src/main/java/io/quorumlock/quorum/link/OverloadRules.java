@@ -1,5 +1,7 @@
 package io.quorumlock.quorum.link;
 
+import java.util.List;
+
 import io.quorumlock.node.Declaration;
 import io.quorumlock.node.Operation;
 
@@ -29,6 +31,16 @@ public class OverloadRules {
 		boolean concernsSession = operation instanceof Operation.Renew || operation instanceof Operation.Open
 				|| operation instanceof Operation.Close || accompaniesRenewal(operation);
 		return concernsSession ? Priority.SESSION : Priority.HELD_LEASE;
+	}
+
+	/**
+	 * Returns how much of a node's capacity a batch takes. If the node does not answer,
+	 * the operations of sessions take none. They are sent anyway, so they would pile up
+	 * and keep a release waiting when the node is back.
+	 */
+	int roomFor(List<NodeRequest> batch, boolean nodeAnswers) {
+		return nodeAnswers ? batch.size()
+				: (int) batch.stream().filter((each) -> priority(each.operation()) != Priority.SESSION).count();
 	}
 
 	static boolean accompaniesRenewal(Operation operation) {
