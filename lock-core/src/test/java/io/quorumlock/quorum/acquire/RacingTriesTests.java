@@ -35,7 +35,7 @@ class RacingTriesTests {
 		cluster.hosts().subList(0, dead).forEach(SimulatedHost::crash);
 		List<Cluster.Client> clients = new ArrayList<>();
 		for (int i = 0; i < instances; i++) {
-			clients.add(cluster.client(new Wind(cluster.world().random().split())));
+			clients.add(cluster.client(new Wind(cluster.world().random().split(), 1)));
 		}
 		List<Integer> runs = new ArrayList<>();
 		for (int tick = 0; tick < Cases.count(30, 300); tick++) {
@@ -62,18 +62,21 @@ class RacingTriesTests {
 	}
 
 	/**
-	 * A call that was refused while its rivals still tried could lose to a later call.
+	 * A call that was refused while its rivals still tried could lose to a later call. If
+	 * messages take up to 60 ms, as on a busy machine, a rival keeps its votes for longer
+	 * than a node timeout.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "3, 0, 4", "3, 1, 3", "3, 1, 4", "3, 1, 8", "5, 1, 4", "5, 2, 4", "5, 2, 8" })
-	void callIsRefusedOnlyAfterTheWinnerHasAsked(int nodes, int dead, int instances) {
+	@CsvSource({ "3, 0, 4, 1", "3, 1, 3, 1", "3, 1, 4, 1", "3, 1, 8, 1", "5, 1, 4, 1", "5, 2, 4, 1", "5, 2, 8, 1",
+			"3, 1, 3, 60", "3, 1, 4, 60", "5, 2, 4, 60" })
+	void callIsRefusedOnlyAfterTheWinnerHasAsked(int nodes, int dead, int instances, int longestMillis) {
 		Cluster cluster = new Cluster(new World(nodes * 100 + dead * 10 + instances), nodes);
 		cluster.hosts().subList(0, dead).forEach(SimulatedHost::crash);
 		List<Cluster.Client> clients = new ArrayList<>();
 		for (int i = 0; i < instances; i++) {
-			clients.add(cluster.client(new Wind(cluster.world().random().split())));
+			clients.add(cluster.client(new Wind(cluster.world().random().split(), longestMillis)));
 		}
-		Cluster.Client latecomer = cluster.client(new Wind(cluster.world().random().split()));
+		Cluster.Client latecomer = cluster.client(new Wind(cluster.world().random().split(), 1));
 		for (int tick = 0; tick < Cases.count(60, 600); tick++) {
 			List<AcquireResult> results = new ArrayList<>();
 			List<AcquireResult> lateResults = new ArrayList<>();
@@ -85,7 +88,7 @@ class RacingTriesTests {
 					}
 				}));
 			}
-			cluster.pass(TICK);
+			cluster.pass(TICK.multipliedBy(2));
 			assertThat(results).as("tick %d", tick).hasSize(instances);
 			assertThat(results).as("tick %d", tick).filteredOn(AcquireResult.Acquired.class::isInstance).hasSize(1);
 			assertThat(lateResults).as("tick %d", tick).singleElement().isInstanceOf(AcquireResult.Contended.class);
@@ -120,12 +123,12 @@ class RacingTriesTests {
 		assertThat(call.result()).isInstanceOf(AcquireResult.Contended.class);
 	}
 
-	/** Messages take between a tenth of a millisecond and one. */
-	private record Wind(SplittableRandom random) implements Weather {
+	/** Messages take between a tenth of the longest time and all of it. */
+	private record Wind(SplittableRandom random, int longestMillis) implements Weather {
 
 		@Override
 		public long delayNanos() {
-			return this.random.nextLong(100_000, 1_000_000);
+			return this.random.nextLong(100_000L * this.longestMillis, 1_000_000L * this.longestMillis);
 		}
 
 		@Override
