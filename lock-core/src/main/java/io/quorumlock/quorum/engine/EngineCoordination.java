@@ -14,6 +14,7 @@ import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.command.CommandRouter;
 import io.quorumlock.quorum.command.MessageChannels;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.lease.EndHandler;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
@@ -66,7 +67,7 @@ record EngineCoordination(LockEngine engine, EngineAssembly parts) implements Co
 
 	private static Consumer<QuorumLease> handOut(LeaseRequest request, Consumer<AcquireResult> result) {
 		return (lease) -> {
-			CallerLease held = new CallerLease(lease, lease.token(), request, CallerLease.EndHandler.ROLE, "");
+			CallerLease held = new CallerLease(lease, lease.token(), request, EndHandler.ROLE, "");
 			lease.begin(held);
 			result.accept(new AcquireResult.Acquired(held));
 		};

@@ -17,6 +17,7 @@ import io.quorumlock.quorum.acquire.QuorumRequest;
 import io.quorumlock.quorum.acquire.QuorumRequest.Waiting;
 import io.quorumlock.quorum.acquire.VotingRoundListener;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.lease.EndHandler;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
@@ -316,7 +317,7 @@ final class PermitQueue {
 	}
 
 	/** One permit, as this process sees it. */
-	private final class Permit implements CallerLease.EndHandler, VotingRoundListener {
+	private final class Permit implements EndHandler, VotingRoundListener {
 
 		private final int number;
 

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.quorum.lease.EndHandler;
 import io.quorumlock.quorum.lease.ParentLock;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.quorum.queue.QueuedCaller;
@@ -21,7 +22,7 @@ import io.quorumlock.quorum.queue.QueuedCaller;
  * This class is thread-safe. It calls neither leases nor callers while it holds its
  * monitor, because they may run listeners.
  */
-final class ReaderSlot implements ParentLock, CallerLease.EndHandler {
+final class ReaderSlot implements ParentLock, EndHandler {
 
 	private final QuorumLease lease;
 
