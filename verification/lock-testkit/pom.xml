@@ -62,6 +62,12 @@
 			<artifactId>junit-jupiter-api</artifactId>
 			<scope>provided</scope>
 		</dependency>
+		<!-- AssertJ brings it to the tests -->
+		<dependency>
+			<groupId>net.bytebuddy</groupId>
+			<artifactId>byte-buddy</artifactId>
+			<scope>provided</scope>
+		</dependency>
 
 		<!-- Likewise, a module that uses ActiveMqBroker brings ActiveMQ itself -->
 		<dependency>

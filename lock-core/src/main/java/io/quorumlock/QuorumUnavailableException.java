@@ -7,7 +7,8 @@ import java.util.List;
  * Thrown when the store cannot decide whether to grant a lock, because it is down, too
  * slow, unable to write, or quarantined after a restart. If the store consists of several
  * servers, fewer than a quorum (a majority) of them were available. The message names
- * each server and its problem.
+ * each server and its problem. The exception also occurs if the lock engine of this
+ * instance is blocked, or has stopped after an error.
  * <p>
  * The caller does not hold the lock, and it is unknown whether anybody else does. A
  * {@link Checkpoint} also throws this exception when it cannot be read or saved. In that
@@ -78,6 +79,25 @@ public final class QuorumUnavailableException extends LockException {
 				lock, elapsed, quorum, votes);
 	}
 
+	/**
+	 * Creates an exception for a request that the lock engine of this instance has not
+	 * answered. This method is internal and may change in any version.
+	 * @param lock the lock that the request concerns
+	 * @param elapsed how long the caller waited
+	 * @param quorum how many nodes had to answer
+	 * @param reason what has happened, and what to do
+	 * @param isAcquisition whether the caller has asked for the lock
+	 * @return the exception, which has no votes
+	 * @hidden
+	 */
+	public static QuorumUnavailableException ofEngine(LockName lock, Duration elapsed, int quorum, String reason,
+			boolean isAcquisition) {
+		return new QuorumUnavailableException(
+				isAcquisition ? notAcquired(lock, elapsed, reason)
+						: "The store has not been heard within " + elapsed.toMillis() + " ms, because " + reason,
+				lock, elapsed, quorum, List.of());
+	}
+
 	private static String notAcquired(LockName lock, Duration elapsed, String reason) {
 		return "Lock '" + lock + "' could not be acquired within " + elapsed.toMillis() + " ms, because " + reason
 				+ ". The lock is not held";
@@ -141,7 +161,8 @@ public final class QuorumUnavailableException extends LockException {
 
 	/**
 	 * Returns how each node (each server of the store) answered in the last attempt.
-	 * @return one vote for each node
+	 * @return one vote for each node, or none if the lock engine of this instance has
+	 * failed
 	 */
 	public List<NodeVote> getVotes() {
 		return this.votes;

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * token below this lease's token. Fences must therefore use {@link #partsOf}. This class
  * is internal and thread-safe.
  */
-public final class CombinedLease implements Lease {
+public final class CombinedLease implements Lease, EngineLease {
 
 	private final LockName lock;
 
@@ -164,6 +164,18 @@ public final class CombinedLease implements Lease {
 	@Override
 	public void close() {
 		this.leases.forEach(Lease::close);
+	}
+
+	/**
+	 * Does nothing, because the parts have other users, and the call leaves each of them.
+	 */
+	@Override
+	public void discard() {
+	}
+
+	@Override
+	public void awaitRelease(CompletableFuture<?> release) {
+		EngineLease.awaitRelease(this.leases.get(0), release);
 	}
 
 	@Override

@@ -57,8 +57,9 @@ public final class ReentrantJoin {
 	public static ReentrantJoin ofWhole(List<SharedLease> held, Object source, LockName lock) {
 		for (int i = held.size() - 1; i >= 0; i--) {
 			for (SharedLease part : held.get(i).parts()) {
-				if (part.covers(source, lock) && part.join()) {
-					return new ReentrantJoin(lock, List.of(part), List.of(), null);
+				ReentrantJoin whole = part.covers(source, lock) ? joinAlone(lock, part) : NONE;
+				if (whole != NONE) {
+					return whole;
 				}
 			}
 		}
@@ -71,11 +72,18 @@ public final class ReentrantJoin {
 	 */
 	public static ReentrantJoin ofLease(List<SharedLease> held, Lease lease) {
 		for (SharedLease shared : held) {
-			if (shared.lease() == lease && shared.join()) {
-				return new ReentrantJoin(lease.lock(), List.of(shared), List.of(), null);
+			ReentrantJoin whole = (shared.lease() == lease) ? joinAlone(lease.lock(), shared) : NONE;
+			if (whole != NONE) {
+				return whole;
 			}
 		}
 		return NONE;
+	}
+
+	/** Joins last, so that no error can come between the join and the caller. */
+	private static ReentrantJoin joinAlone(LockName lock, SharedLease shared) {
+		ReentrantJoin whole = new ReentrantJoin(lock, List.of(shared), List.of(), null);
+		return shared.join() ? whole : NONE;
 	}
 
 	/**
@@ -94,12 +102,30 @@ public final class ReentrantJoin {
 		if (obstacle != null) {
 			return new ReentrantJoin(lock, List.of(), List.of(), obstacle);
 		}
-		ReentrantJoin whole = ofWhole(held, source, lock);
-		if (legacyKeys.isEmpty() && (whole != NONE || lock.keys().size() < 2)) {
-			return whole;
+		if (legacyKeys.isEmpty()) {
+			ReentrantJoin whole = ofWhole(held, source, lock);
+			if (whole != NONE || lock.keys().size() < 2) {
+				return whole;
+			}
 		}
 		List<SharedLease> candidates = candidates(held, source, request);
-		List<SharedLease> joined = new ArrayList<>(whole.joined);
+		// The list has room for all leases, so that adding one cannot fail after its join
+		List<SharedLease> joined = new ArrayList<>(candidates.size() + 1);
+		try {
+			ReentrantJoin whole = legacyKeys.isEmpty() ? NONE : ofWhole(held, source, lock);
+			if (whole != NONE) {
+				joined.add(whole.joined.get(0));
+			}
+			return ofEachKey(lock, legacyKeys, candidates, joined);
+		}
+		catch (Error ex) {
+			leaveQuietly(joined, 0);
+			throw ex;
+		}
+	}
+
+	private static ReentrantJoin ofEachKey(LockName lock, List<String> legacyKeys, List<SharedLease> candidates,
+			List<SharedLease> joined) {
 		List<String> missing = new ArrayList<>();
 		for (String key : lock.keys()) {
 			if (joinOneOf(List.of(key), candidates, joined) == null) {
@@ -186,7 +212,13 @@ public final class ReentrantJoin {
 
 	/** Returns the lease of a complete call, which the call must leave. */
 	public SharedLease lease() {
-		return (this.joined.size() == 1) ? this.joined.get(0) : combine(this.joined, this.joined);
+		try {
+			return (this.joined.size() == 1) ? this.joined.get(0) : combine(this.joined, this.joined);
+		}
+		catch (Error ex) {
+			abandon();
+			throw ex;
+		}
 	}
 
 	/**
@@ -216,7 +248,20 @@ public final class ReentrantJoin {
 		}
 		List<SharedLease> parts = new ArrayList<>(this.joined);
 		parts.add(acquired);
-		return combine(parts, this.settled.getAndSet(true) ? List.of(acquired) : parts);
+		SharedLease all = combine(parts, parts);
+		return this.settled.getAndSet(true) ? combine(parts, List.of(acquired)) : all;
+	}
+
+	/** Does what {@link #with} does, and leaves all leases if that fails. */
+	public SharedLease withOrLeave(SharedLease acquired) {
+		try {
+			return with(acquired);
+		}
+		catch (Error ex) {
+			acquired.leaveQuietly();
+			abandon();
+			throw ex;
+		}
 	}
 
 	/**
@@ -232,23 +277,50 @@ public final class ReentrantJoin {
 		CombinedLease combined = new CombinedLease(this.lock, parts);
 		// The lease is its own source, so that nested calls join only its parts
 		return new SharedLease(combined, combined, () -> {
-			combined.end();
+			try {
+				combined.end();
+			}
+			catch (Error ex) {
+				leaveQuietly(toLeave, 0);
+				throw ex;
+			}
 			return leave(toLeave);
 		});
 	}
 
 	/** Leaves all leases, even if one of the releases fails. */
 	private static CompletionStage<Void> leave(List<SharedLease> leases) {
-		List<CompletableFuture<Void>> left = new ArrayList<>();
-		for (SharedLease shared : leases) {
-			try {
-				left.add(shared.leave().toCompletableFuture());
+		int next = 0;
+		try {
+			CompletableFuture<?>[] left = new CompletableFuture<?>[leases.size()];
+			while (next < left.length) {
+				int current = next++;
+				left[current] = leave(leases.get(current));
 			}
-			catch (RuntimeException ex) {
-				left.add(CompletableFuture.failedFuture(ex));
-			}
+			return CompletableFuture.allOf(left);
 		}
-		return CompletableFuture.allOf(left.toArray(CompletableFuture<?>[]::new));
+		catch (Error ex) {
+			leaveQuietly(leases, next);
+			throw ex;
+		}
+	}
+
+	private static CompletableFuture<Void> leave(SharedLease shared) {
+		try {
+			return shared.leave().toCompletableFuture();
+		}
+		catch (RuntimeException ex) {
+			return CompletableFuture.failedFuture(ex);
+		}
+	}
+
+	/**
+	 * Leaves the leases from an index on, without an iterator, which would need memory.
+	 */
+	private static void leaveQuietly(List<SharedLease> leases, int from) {
+		for (int i = from; i < leases.size(); i++) {
+			leases.get(i).leaveQuietly();
+		}
 	}
 
 }

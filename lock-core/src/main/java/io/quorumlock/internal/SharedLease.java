@@ -127,7 +127,44 @@ public final class SharedLease {
 	 * complete already, while the release is still on its way to the store
 	 */
 	public CompletionStage<Void> leave() {
-		return (this.count.decrementAndGet() == 0 && this.release != null) ? this.release.get() : GONE;
+		if (this.count.decrementAndGet() != 0 || this.release == null) {
+			return GONE;
+		}
+		try {
+			return this.release.get();
+		}
+		catch (Error ex) {
+			EngineLease.discard(this.lease);
+			throw ex;
+		}
+	}
+
+	/**
+	 * Adds a use that lasts until a stage completes, such as that of a transaction.
+	 * @return {@code false} if the lease is already released
+	 */
+	public boolean keepUntil(CompletionStage<?> end) {
+		if (!join()) {
+			return false;
+		}
+		try {
+			end.thenRun(this::leaveQuietly);
+			return true;
+		}
+		catch (Error ex) {
+			leaveQuietly();
+			throw ex;
+		}
+	}
+
+	/** Leaves without an error, which could keep other leases from being left. */
+	void leaveQuietly() {
+		try {
+			CompletionStage<Void> unused = leave();
+		}
+		catch (Error ex) {
+			// The lease has been discarded
+		}
 	}
 
 	/**

@@ -14,6 +14,7 @@ import io.quorumlock.internal.SharedLease;
 import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.quorum.engine.LockManagerInternals;
 import io.quorumlock.status.NodeSyncStatus;
+import io.quorumlock.time.EngineBreakdown;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -65,6 +66,11 @@ record ApplicationManagerAdapter(LockManager locks) implements LockManagerIntern
 	@Override
 	public Map<String, NodeSyncStatus> syncStatus() {
 		return Map.of();
+	}
+
+	@Override
+	public EngineBreakdown breakdown() {
+		return EngineBreakdown.NEVER;
 	}
 
 	@Override

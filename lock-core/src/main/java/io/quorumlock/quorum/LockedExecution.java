@@ -7,13 +7,13 @@ import java.util.function.Consumer;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockedAction;
+import io.quorumlock.internal.EngineLease;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.ReentrantJoin;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.internal.StackSpaceCheck;
 import io.quorumlock.quorum.acquire.AcquisitionStrategy;
 import io.quorumlock.quorum.engine.ActionContext;
-import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,7 +62,7 @@ final class LockedExecution {
 			return result;
 		}
 		finally {
-			Waits.join(shared.leave());
+			EngineLease.awaitRelease(shared.lease(), shared.leave());
 		}
 	}
 
@@ -84,7 +84,7 @@ final class LockedExecution {
 			return reentry.lease();
 		}
 		try {
-			return reentry.with(acquire(reentry.remainder(request)));
+			return reentry.withOrLeave(acquire(reentry.remainder(request)));
 		}
 		finally {
 			reentry.abandon();

@@ -14,6 +14,7 @@ import io.quorumlock.quorum.engine.ActionContext;
 import io.quorumlock.quorum.engine.LockManagerInternals;
 import io.quorumlock.quorum.legacy.LegacyKeyStrategy;
 import io.quorumlock.status.NodeSyncStatus;
+import io.quorumlock.time.EngineBreakdown;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,6 +60,13 @@ record QuorumManagerInternals(QuorumLockManager locks) implements LockManagerInt
 	@Override
 	public Map<String, NodeSyncStatus> syncStatus() {
 		return Optional.ofNullable(this.locks.engine()).map((engine) -> engine.monitor().syncStatus()).orElse(Map.of());
+	}
+
+	@Override
+	public EngineBreakdown breakdown() {
+		return Optional.ofNullable(this.locks.engine())
+			.map((engine) -> engine.timers().breakdown())
+			.orElse(EngineBreakdown.NEVER);
 	}
 
 	@Override

@@ -71,9 +71,18 @@ public final class CallbackPool implements Executor {
 		for (Runnable next = this.callbacks.poll(); next != null; next = this.callbacks.poll()) {
 			if (!this.callbacks.isEmpty()) {
 				// This callback may block, so the remaining callbacks need another thread
-				requestThread();
+				tryToRequestThread();
 			}
 			run(next);
+		}
+	}
+
+	private void tryToRequestThread() {
+		try {
+			requestThread();
+		}
+		catch (OutOfMemoryError ex) {
+			// This thread runs the remaining callbacks itself
 		}
 	}
 
@@ -82,10 +91,19 @@ public final class CallbackPool implements Executor {
 			callback.run();
 		}
 		catch (RuntimeException | Error ex) {
-			Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), ex);
+			report(ex);
 		}
 		// Clear the interrupt flag, so that it does not hit the next callback
 		Thread.interrupted();
+	}
+
+	private static void report(Throwable failure) {
+		try {
+			Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), failure);
+		}
+		catch (OutOfMemoryError ex) {
+			// The remaining callbacks matter more than this report
+		}
 	}
 
 	/** Rejects further callbacks. The callbacks that were accepted before still run. */

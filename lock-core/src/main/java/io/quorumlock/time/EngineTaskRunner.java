@@ -15,14 +15,25 @@ final class EngineTaskRunner {
 	}
 
 	/**
-	 * Runs a task on this thread, and logs what it throws. A rejection is expected, and
-	 * is not logged, once the engine's executor has been shut down.
+	 * Runs a task on this thread. An error causes a breakdown, and an exception is
+	 * logged. A rejection is expected, and is not logged, once the engine's executor has
+	 * been shut down.
 	 */
-	static void run(Runnable task, ExecutorService executor) {
+	static void run(Runnable task, ExecutorService executor, EngineBreakdown breakdown) {
+		try {
+			runAndLog(task, executor);
+		}
+		catch (Error ex) {
+			breakdown.report(ex);
+		}
+		breakdown.runSteps();
+	}
+
+	private static void runAndLog(Runnable task, ExecutorService executor) {
 		try {
 			TracingSuppression.runOutside(task);
 		}
-		catch (Throwable ex) {
+		catch (Exception ex) {
 			boolean cameTooLate = ex instanceof RejectedExecutionException && executor.isShutdown();
 			if (!cameTooLate) {
 				logger.error("A task of the lock engine failed unexpectedly. Please report this as a bug", ex);

@@ -1,8 +1,12 @@
 package io.quorumlock.time;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,6 +58,46 @@ public record EngineThread(Ticker ticker, Timers timers, Executor callbacks) {
 			catch (RuntimeException ex) {
 				logger.error("A callback, such as one passed to Lease.onLost(), threw an exception. "
 						+ "Handle the exception in the callback", ex);
+			}
+		});
+	}
+
+	/** Returns the record of whether an error has damaged the state of the engine. */
+	public EngineBreakdown breakdown() {
+		return this.timers.breakdown();
+	}
+
+	/**
+	 * Returns a future for the application, which completes on the callback executor.
+	 * @param outcome may complete on the engine thread
+	 * @param afterBreakdown returns or throws the result if the engine breaks down first
+	 */
+	public <T extends @Nullable Object, R extends @Nullable Object> CompletableFuture<R> deliver(
+			CompletableFuture<T> outcome, Function<? super T, R> mapping, Supplier<R> afterBreakdown) {
+		return guard(outcome.thenApplyAsync(mapping, this::complete), afterBreakdown);
+	}
+
+	/**
+	 * Makes sure that a future completes even if the engine breaks down, and returns it.
+	 * @param afterBreakdown returns or throws the result in that case
+	 */
+	public <T extends @Nullable Object> CompletableFuture<T> guard(CompletableFuture<T> result,
+			Supplier<T> afterBreakdown) {
+		breakdown().onBreakdownBefore(result, () -> this.callbacks
+			.execute(() -> MemoryRetry.run(() -> result.completeAsync(afterBreakdown, Runnable::run))));
+		return result;
+	}
+
+	/**
+	 * A future records what its stages throw. It throws only if it has lost some stages.
+	 */
+	private void complete(Runnable completion) {
+		this.callbacks.execute(() -> {
+			try {
+				completion.run();
+			}
+			catch (Error ex) {
+				breakdown().report(ex);
 			}
 		});
 	}

@@ -6,6 +6,8 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The {@link Timers} of an engine that runs on a scheduled executor with exactly one
  * thread. An example is the event loop that also serves the connections to Redis.
@@ -16,6 +18,14 @@ public final class ExecutorTimers implements Timers {
 
 	private final BooleanSupplier inThread;
 
+	private final EngineBreakdown breakdown = new EngineBreakdown(() -> later(() -> {
+	}));
+
+	private final Runnable replaceThread = this::replaceThread;
+
+	/** Runs the tasks after an error has ended the thread of the executor. */
+	private volatile @Nullable EngineLoop substitute;
+
 	public ExecutorTimers(ScheduledExecutorService executor, BooleanSupplier inThread) {
 		this.executor = executor;
 		this.inThread = inThread;
@@ -23,14 +33,24 @@ public final class ExecutorTimers implements Timers {
 
 	@Override
 	public void execute(Runnable task) {
-		this.executor.execute(() -> EngineTaskRunner.run(task, this.executor));
+		EngineLoop other = this.substitute;
+		if (other != null) {
+			other.execute(task);
+		}
+		else {
+			this.executor.execute(() -> EngineTaskRunner.run(task, this.executor, this.breakdown));
+		}
 	}
 
 	@Override
 	public Timer schedule(long delayNanos, Runnable task) {
+		EngineLoop other = this.substitute;
+		if (other != null) {
+			return other.schedule(delayNanos, task);
+		}
 		try {
-			ScheduledFuture<?> future = this.executor.schedule(() -> EngineTaskRunner.run(task, this.executor),
-					delayNanos, TimeUnit.NANOSECONDS);
+			ScheduledFuture<?> future = this.executor.schedule(
+					() -> EngineTaskRunner.run(task, this.executor, this.breakdown), delayNanos, TimeUnit.NANOSECONDS);
 			return () -> future.cancel(false);
 		}
 		catch (RejectedExecutionException ex) {
@@ -43,7 +63,40 @@ public final class ExecutorTimers implements Timers {
 
 	@Override
 	public boolean inThread() {
-		return this.inThread.getAsBoolean();
+		EngineLoop other = this.substitute;
+		return (other != null) ? other.inThread() : this.inThread.getAsBoolean();
+	}
+
+	@Override
+	public EngineBreakdown breakdown() {
+		return this.breakdown;
+	}
+
+	/**
+	 * Reports that the thread of the executor ends although nobody has shut it down. Its
+	 * tasks and timers are lost, so the engine breaks down. Another thread takes over, so
+	 * that holders and leaders still learn when their leases end. The ending thread calls
+	 * this method.
+	 */
+	public void threadEnds() {
+		MemoryRetry.run(this.replaceThread);
+	}
+
+	private void replaceThread() {
+		if (this.substitute == null) {
+			this.substitute = new EngineLoop(this.breakdown);
+		}
+		this.breakdown.report(new IllegalStateException("The thread '" + Thread.currentThread().getName()
+				+ "' has ended, usually because of an OutOfMemoryError"));
+		execute(this.breakdown::runSteps);
+	}
+
+	/** Ends the thread that has taken over, if there is one. */
+	public void closeSubstitute() {
+		EngineLoop other = this.substitute;
+		if (other != null) {
+			other.close();
+		}
 	}
 
 }

@@ -9,8 +9,9 @@ import java.util.function.LongSupplier;
 /**
  * Runs tasks and timers on the <em>engine thread</em>. The tasks run one at a time, and
  * only they touch the state of the protocol, so the engine counts votes without locks. A
- * task must never block, because the same thread renews all leases. A task that throws is
- * logged, and does not affect other tasks.
+ * task must never block, because the same thread renews all leases. A task that throws an
+ * exception is logged, and does not affect other tasks. An {@link Error} causes a
+ * {@linkplain #breakdown() breakdown}.
  */
 public interface Timers {
 
@@ -23,6 +24,11 @@ public interface Timers {
 	/** Returns whether the caller is on the engine thread. */
 	boolean inThread();
 
+	/** Returns the record of whether an error has damaged the state of the engine. */
+	default EngineBreakdown breakdown() {
+		return EngineBreakdown.NEVER;
+	}
+
 	/**
 	 * Runs a task at once if the caller is on the engine thread, and queues it otherwise.
 	 * @return {@code false} if the engine thread no longer accepts tasks
@@ -31,8 +37,15 @@ public interface Timers {
 		if (!inThread()) {
 			return later(task);
 		}
-		task.run();
-		return true;
+		try {
+			task.run();
+			return true;
+		}
+		catch (Error ex) {
+			// A future or a driver further up the stack may swallow the error
+			breakdown().report(ex);
+			throw ex;
+		}
 	}
 
 	/**
@@ -67,14 +80,21 @@ public interface Timers {
 	/** Returns a stage with the same outcome that completes on the engine thread. */
 	default <T> CompletionStage<T> bring(CompletionStage<T> stage) {
 		CompletableFuture<T> result = new CompletableFuture<>();
-		stage.whenComplete((value, failure) -> runOrQueue(() -> {
-			if (failure != null) {
-				result.completeExceptionally(failure);
+		stage.whenComplete((value, failure) -> {
+			try {
+				runOrQueue(() -> {
+					if (failure != null) {
+						result.completeExceptionally(failure);
+					}
+					else {
+						result.complete(value);
+					}
+				});
 			}
-			else {
-				result.complete(value);
+			catch (Error ex) {
+				breakdown().report(ex);
 			}
-		}));
+		});
 		return result;
 	}
 

@@ -78,6 +78,16 @@ public final class Waits {
 	}
 
 	/**
+	 * Waits until a future is done or the time is over, and returns whether it is done.
+	 */
+	public static boolean isDoneWithin(CompletableFuture<?> future, Duration time) throws InterruptedException {
+		if (!future.isDone()) {
+			interruptibly(future, limited(future, time));
+		}
+		return future.isDone();
+	}
+
+	/**
 	 * Makes a call that blocks on something other than a future, such as a semaphore, and
 	 * returns its result.
 	 */
@@ -110,11 +120,19 @@ public final class Waits {
 	 * interrupted afterwards.
 	 */
 	public static void uninterruptibly(BlockingAction action) {
+		despiteInterrupts(() -> run(action));
+	}
+
+	/**
+	 * Like {@link #uninterruptibly}, for an action that waits with the methods of this
+	 * class.
+	 */
+	public static void despiteInterrupts(BlockingAction action) {
 		boolean interrupted = false;
 		try {
 			while (true) {
 				try {
-					run(action);
+					action.run();
 					return;
 				}
 				catch (InterruptedException ex) {

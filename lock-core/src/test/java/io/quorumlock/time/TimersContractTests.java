@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.AfterEach;
@@ -39,14 +40,39 @@ class TimersContractTests {
 				throw new IllegalStateException("on purpose");
 			});
 			assertThat(logAtTheNextTimer().join()).containsExactly(FAILED);
+			assertThat(timers().breakdown().hasOccurred()).isFalse();
 		}
 
 		@Test
-		void errorOfATimerIsLogged() {
+		void errorOfATimerCausesABreakdownAndLaterTasksStillRun() {
+			Error error = new LinkageError("on purpose");
+			CompletableFuture<Boolean> onEngineThread = new CompletableFuture<>();
+			Thread test = Thread.currentThread();
+			timers().breakdown().onBreakdown(() -> onEngineThread.complete(Thread.currentThread() != test));
 			timers().schedule(0, () -> {
-				throw new LinkageError("on purpose");
+				throw error;
 			});
-			assertThat(logAtTheNextTimer().join()).containsExactly(FAILED);
+			assertThat(onEngineThread.join()).isTrue();
+			assertThat(timers().breakdown().cause()).isSameAs(error);
+			assertThat(logAtTheNextTimer().join()).isEmpty();
+		}
+
+		@Test
+		void stepOfABreakdownIsRepeatedUntilThereIsMemory() {
+			AtomicInteger tries = new AtomicInteger();
+			CompletableFuture<Void> next = new CompletableFuture<>();
+			timers().breakdown().onBreakdown(() -> {
+				if (tries.incrementAndGet() < 3) {
+					throw new OutOfMemoryError("on purpose");
+				}
+			});
+			timers().breakdown().onBreakdown(() -> {
+				throw new IllegalStateException("on purpose");
+			});
+			timers().breakdown().onBreakdown(() -> next.complete(null));
+			timers().breakdown().report(new OutOfMemoryError("on purpose"));
+			next.join();
+			assertThat(tries).hasValue(3);
 		}
 
 		@Test
@@ -98,9 +124,22 @@ class TimersContractTests {
 
 		private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor();
 
+		private final ExecutorTimers timers = new ExecutorTimers(this.executor, () -> false);
+
+		@Test
+		void anotherThreadRunsTheBreakdownAndTheTimersIfTheThreadEnds() {
+			CompletableFuture<Boolean> inThread = new CompletableFuture<>();
+			this.timers.breakdown()
+				.onBreakdown(() -> this.timers.schedule(1, () -> inThread.complete(this.timers.inThread())));
+			this.executor.shutdown();
+			this.timers.threadEnds();
+			assertThat(inThread.join()).isTrue();
+			this.timers.closeSubstitute();
+		}
+
 		@Override
 		Timers timers() {
-			return new ExecutorTimers(this.executor, () -> false);
+			return this.timers;
 		}
 
 		@Override

@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -40,8 +41,9 @@ final class VirtualWaiter implements Waiter {
 	}
 
 	@Override
-	public AcquireResult await(LockName lock, Duration wait, Supplier<CompletableFuture<AcquireResult>> start)
+	public AcquireResult await(LeaseRequest request, Duration wait, Supplier<CompletableFuture<AcquireResult>> start)
 			throws InterruptedException, ExecutionException {
+		LockName lock = request.lock();
 		// A real wait always blocks for a moment, and so notices a pending interrupt
 		if (Thread.interrupted()) {
 			throw new InterruptedException();

@@ -7,6 +7,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.internal.EngineLease;
 import io.quorumlock.internal.LibraryRequest;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -64,11 +65,21 @@ public final class QuorumLockProvider implements ExtensibleLockProvider {
 		LeaseRequest request = new LeaseRequest(lockName(configuration.getName()), null, null, bounds.max(),
 				bounds.min(), null);
 		try {
-			return LibraryRequest.run(() -> this.attempt.acquire(request))
-				.map((lease) -> new LeasedSimpleLock(configuration, lease));
+			Lease lease = LibraryRequest.run(() -> this.attempt.acquire(request)).orElse(null);
+			return (lease != null) ? wrap(configuration, lease) : Optional.empty();
 		}
 		catch (InterruptedException ex) {
 			throw interrupted(configuration.getName(), ex);
+		}
+	}
+
+	private static Optional<SimpleLock> wrap(LockConfiguration configuration, Lease lease) {
+		try {
+			return Optional.of(new LeasedSimpleLock(configuration, lease));
+		}
+		catch (Error ex) {
+			EngineLease.discard(lease);
+			throw ex;
 		}
 	}
 

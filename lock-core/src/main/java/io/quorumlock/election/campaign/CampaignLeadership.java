@@ -66,7 +66,17 @@ final class CampaignLeadership implements Leadership {
 	@Override
 	public Optional<Lease> enter() {
 		LeaderGate gate = gate();
-		return (gate != null) ? Optional.ofNullable(gate.enter()).map(callers()::watch) : Optional.empty();
+		Lease work = (gate != null) ? gate.enter() : null;
+		if (work == null) {
+			return Optional.empty();
+		}
+		try {
+			return Optional.of(callers().watch(work));
+		}
+		catch (Error ex) {
+			work.close();
+			throw ex;
+		}
 	}
 
 	private ActionContext callers() {

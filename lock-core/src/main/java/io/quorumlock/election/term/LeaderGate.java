@@ -84,8 +84,7 @@ public class LeaderGate {
 		if (!isOpen()) {
 			return null;
 		}
-		WorkLease work = new WorkLease(this, this.inFlight.incrementAndGet(), continuous);
-		this.workLeases.add(work);
+		WorkLease work = admit(continuous);
 		// If another thread is closing the gate, either it sees this work lease, or this
 		// thread sees the closed gate. This does not depend on clocks
 		if (!this.open) {
@@ -95,8 +94,27 @@ public class LeaderGate {
 		return work;
 	}
 
+	private WorkLease admit(boolean continuous) {
+		int number = this.inFlight.incrementAndGet();
+		try {
+			WorkLease work = new WorkLease(this, number, continuous);
+			this.workLeases.add(work);
+			return work;
+		}
+		catch (Error ex) {
+			countEnd();
+			throw ex;
+		}
+	}
+
 	void returned(WorkLease work) {
-		if (this.workLeases.remove(work) && this.inFlight.decrementAndGet() == 0 && !this.open) {
+		if (this.workLeases.remove(work)) {
+			countEnd();
+		}
+	}
+
+	private void countEnd() {
+		if (this.inFlight.decrementAndGet() == 0 && !this.open) {
 			this.onIdle.run();
 		}
 	}

@@ -38,7 +38,14 @@ public record RoleContext(String role, Coordination engine, RoleSettings setting
 	 * @return {@code false} if the engine's thread has ended
 	 */
 	public boolean later(Runnable task) {
-		return this.engine.thread().timers().later(task);
+		try {
+			return this.engine.thread().timers().later(task);
+		}
+		catch (Error ex) {
+			// The campaign would wait for this step for ever
+			this.engine.thread().breakdown().report(ex);
+			throw ex;
+		}
 	}
 
 	/**

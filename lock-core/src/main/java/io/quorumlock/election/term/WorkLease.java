@@ -139,11 +139,15 @@ final class WorkLease implements Lease {
 
 	@Override
 	public void close() {
-		if (this.gate.isCancelled()) {
-			cancel();
+		try {
+			if (this.gate.isCancelled()) {
+				cancel();
+			}
+			end(this.gate.lease().isHeld() ? State.RELEASED : State.LOST);
 		}
-		end(this.gate.lease().isHeld() ? State.RELEASED : State.LOST);
-		this.gate.returned(this);
+		finally {
+			this.gate.returned(this);
+		}
 	}
 
 	/**

@@ -65,6 +65,7 @@ public final class NodeLifecycle {
 		this.warnOnce = new WarnOnce(logger, MAX_WARNINGS);
 		this.thread = thread;
 		this.reconnect = new ReconnectScheduler(thread, pauses, attempt);
+		thread.breakdown().onBreakdown(this::attemptEnded);
 	}
 
 	/**

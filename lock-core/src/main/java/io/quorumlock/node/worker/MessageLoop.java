@@ -7,6 +7,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.ReconnectScheduler;
 import io.quorumlock.time.DaemonThreads;
+import io.quorumlock.time.MemoryRetry;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.TracingSuppression;
 
@@ -71,7 +72,17 @@ public final class MessageLoop {
 	private void attempt() {
 		if (!this.isListening && this.shouldListen.getAsBoolean()) {
 			this.isListening = true;
-			DaemonThreads.thread(TracingSuppression.task(() -> retryLater(listen())), "lock-messages").start();
+			DaemonThreads.thread(TracingSuppression.task(this::listenAndRetry), "lock-messages").start();
+		}
+	}
+
+	private void listenAndRetry() {
+		Runnable retry = () -> retryLater(ENDED);
+		try {
+			retryLater(listen());
+		}
+		catch (OutOfMemoryError ex) {
+			MemoryRetry.run(retry);
 		}
 	}
 

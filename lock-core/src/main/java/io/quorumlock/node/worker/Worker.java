@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import io.quorumlock.time.DaemonThreads;
+import io.quorumlock.time.EngineBreakdown;
 import io.quorumlock.time.TracingSuppression;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +24,11 @@ final class Worker {
 
 	private volatile @Nullable Thread thread;
 
-	Worker(String name) {
+	private final EngineBreakdown breakdown;
+
+	Worker(String name, EngineBreakdown breakdown) {
 		this.name = name;
+		this.breakdown = breakdown;
 	}
 
 	private Thread newThread(Runnable task) {
@@ -35,8 +39,21 @@ final class Worker {
 
 	/** Runs a task after the earlier ones, unless the worker was closed. */
 	void execute(Runnable task) {
-		this.executor.execute(TracingSuppression.task(task));
+		this.executor.execute(TracingSuppression.task(() -> run(task)));
 		wake();
+	}
+
+	/**
+	 * A task handles the errors of the driver, so any other error has cost the node a
+	 * step.
+	 */
+	private void run(Runnable task) {
+		try {
+			task.run();
+		}
+		catch (Error ex) {
+			this.breakdown.report(ex);
+		}
 	}
 
 	/** Wakes the thread if it is parked within a task. */

@@ -90,7 +90,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		this.registry = new WorkerNodeSetRegistry(this, guard);
 		this.ticker = ticker;
 		this.thread = timers;
-		this.worker = new Worker(threadName);
+		this.worker = new Worker(threadName, timers.breakdown());
 		this.waiting = new BatchQueue(ticker);
 		this.failures = new FailureLog(name, logger);
 		this.lifecycle = new NodeLifecycle(name, logger, timers, PAUSES, () -> execute(this::connect));
@@ -236,7 +236,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 			catch (BlockedRegistryException ex) {
 				result.completeExceptionally(ex);
 			}
-			catch (Exception ex) {
+			catch (Exception | Error ex) {
 				lost(activity, ex);
 				result.completeExceptionally(ex);
 			}
@@ -269,12 +269,15 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	/** Takes a connection into use, unless the guard refuses it. Engine thread only. */
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void use(C opened) {
-		this.guard.use(this.label, this.registry).whenComplete((done, failure) -> {
+		this.guard.use(this.label, this.registry).whenComplete((done, failure) -> this.thread.runOrQueue(() -> {
 			if (failure == null) {
 				this.failures.run("taking the connection into use", () -> connected(opened));
 			}
 			else if (failure.getCause() instanceof UnfitServerException unfit) {
 				refuse(unfit.problem());
+			}
+			else if (this.connection == opened && failure.getCause() instanceof Error error) {
+				throw error;
 			}
 			else if (this.connection == opened && failure.getCause() instanceof RuntimeException bug
 					&& problemOf(bug) == null) {
@@ -284,7 +287,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 			}
 			// Complete only after the guard's last check, which may still refuse
 			execute(() -> this.thread.runOrQueue(this.lifecycle::attemptEnded));
-		});
+		}));
 	}
 
 	private void connected(C opened) {
@@ -298,7 +301,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 		try {
 			openAndUse();
 		}
-		catch (Exception | LinkageError ex) {
+		catch (Exception | Error ex) {
 			lost("connecting", ex);
 			// Complete after the status is set, because the waiting caller reads it
 			this.thread.runOrQueue(this.lifecycle::attemptEnded);
@@ -364,7 +367,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 			(current.isAlive(group.requests()) ? current : replace(current)).run(group.requests());
 			return null;
 		}
-		catch (Exception | LinkageError ex) {
+		catch (Exception | Error ex) {
 			return new Answer.Unanswered(lost("running lock operations", ex).reason());
 		}
 	}
@@ -381,7 +384,8 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	}
 
 	private NodeProblem log(Level level, String activity, Throwable failure) {
-		NodeProblem problem = problemOf(failure);
+		NodeProblem problem = (failure instanceof OutOfMemoryError)
+				? NodeProblem.unreachable("this process has run out of memory") : problemOf(failure);
 		if (problem == null) {
 			this.failures.unexpected(activity, failure);
 			return unexpected(failure);

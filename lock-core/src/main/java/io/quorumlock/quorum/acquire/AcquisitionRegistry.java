@@ -90,7 +90,10 @@ public final class AcquisitionRegistry implements Acquirer {
 				acquisition.end(new AcquireResult.Closed());
 			}
 			else if (this.nodes.areOverloaded()) {
-				acquisition.end(new AcquireResult.Unavailable(Duration.ZERO, this.nodes.overload()));
+				// The refusal makes the next caller of a queue ask, which must not deepen
+				// the stack
+				AcquireResult refusal = new AcquireResult.Unavailable(Duration.ZERO, this.nodes.overload());
+				this.thread.timers().execute(() -> acquisition.end(refusal));
 			}
 			else {
 				start(acquisition, votingRounds);

@@ -37,6 +37,7 @@ import io.quorumlock.quorum.session.Sessions;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.sync.StateSync;
 import io.quorumlock.quorum.sync.SyncRules;
+import io.quorumlock.time.EngineBreakdown;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
@@ -120,12 +121,28 @@ public class EngineAssembly {
 		this.monitor = new LockMonitor(this.nodes, this.groups, this.sync, this.events, this.queues, this.readWrite,
 				new ForcedReleaseHandler(settings, this.groups, this.events, this.channels, this.commands));
 		this.engine = new LockEngine(this);
+		stopOnBreakdown(log);
 		start(nodes, messages);
 	}
 
 	/** Returns the engine that consists of these parts. */
 	public LockEngine engine() {
 		return this.engine;
+	}
+
+	/**
+	 * Says what a breakdown does, apart from silencing the links. Each step stands alone,
+	 * because any part may be damaged. Held leases last until their deadlines.
+	 */
+	private void stopOnBreakdown(LockLog log) {
+		EngineBreakdown breakdown = this.thread.breakdown();
+		breakdown.onBreakdown(() -> log.brokeDown(breakdown.cause()));
+		breakdown.onBreakdown(this.groups::watchDeadlines);
+		breakdown.onBreakdown(this.queues::close);
+		breakdown.onBreakdown(this.readWrite::close);
+		breakdown.onBreakdown(this.acquisitions::close);
+		breakdown.onBreakdown(this.sync::close);
+		breakdown.onBreakdown(this.shutdown::abandon);
 	}
 
 	/** Tells each part which news of the nodes concern it, and starts the parts. */

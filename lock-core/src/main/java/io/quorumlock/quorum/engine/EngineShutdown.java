@@ -63,8 +63,8 @@ final class EngineShutdown {
 	}
 
 	/**
-	 * Completes the shutdown at once, because the engine thread has already ended. Any
-	 * thread may call this method.
+	 * Completes the shutdown at once, because the engine thread has already ended or has
+	 * nothing left to tell the nodes. Any thread may call this method.
 	 */
 	void abandon() {
 		this.done.complete(null);

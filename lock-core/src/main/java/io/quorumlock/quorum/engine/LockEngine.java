@@ -62,6 +62,12 @@ public final class LockEngine {
 		this.parts.readWrite.kinds().require(request);
 		QueuedCaller caller = new QueuedCaller(request, strategy, leaseTime, RequestValidator.requireWait(wait), result,
 				ticker(), this.parts.events);
+		if (timers().breakdown().hasOccurred()) {
+			timers().breakdown().wake();
+			caller.refuse(new AcquireResult.Closed());
+			return () -> {
+			};
+		}
 		return (request.access() == LockAccess.PLAIN) ? this.parts.queues.enter(caller)
 				: this.parts.readWrite.enter(caller);
 	}

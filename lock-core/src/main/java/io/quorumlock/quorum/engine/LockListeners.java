@@ -32,10 +32,19 @@ final class LockListeners implements LockListener {
 			try {
 				listener.onEvent(event);
 			}
-			catch (RuntimeException ex) {
-				logger.error("A listener threw an exception for {}. The other listeners still get the event. Handle "
-						+ "the exception in the listener", event, ex);
+			catch (RuntimeException | Error ex) {
+				log(event, ex);
 			}
+		}
+	}
+
+	private static void log(LockEvent event, Throwable ex) {
+		try {
+			logger.error("A listener threw an exception for {}. The other listeners still get the event. Handle "
+					+ "the exception in the listener", event, ex);
+		}
+		catch (OutOfMemoryError again) {
+			// The state of the engine is intact, so its task must go on
 		}
 	}
 

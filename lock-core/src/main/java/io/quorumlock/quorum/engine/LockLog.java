@@ -14,6 +14,7 @@ import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.time.Ticker;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
@@ -104,6 +105,16 @@ final class LockLog implements LockListener {
 			.log("Lost lock '{}' with token {}, held for {} ms: it {}. Another caller may get the lock while this "
 					+ "holder is still working. See 'Troubleshooting' in the reference documentation", loss.lock(),
 					loss.token(), loss.held().toMillis(), loss.cause().phrase(loss.detail()));
+	}
+
+	/** Logs the error that has stopped the engine. */
+	void brokeDown(@Nullable Throwable error) {
+		logger.atError()
+			.addKeyValue("instance", this.instanceId)
+			.setCause(error)
+			.log("The lock engine has stopped, because an error has interrupted its work. This instance refuses all calls for locks, and "
+					+ "loses its locks and roles when their leases end. Restart the instance. If the error is not an OutOfMemoryError, "
+					+ "please report it as a bug");
 	}
 
 	/** Logs a lock that is still held when the lock manager is closed. */

@@ -11,6 +11,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.status.NodeSyncStatus;
+import io.quorumlock.time.EngineBreakdown;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -62,6 +63,11 @@ public interface LockManagerInternals {
 	 * Returns the {@link LockMonitor#syncStatus()}, which is empty if it is not known.
 	 */
 	Map<String, NodeSyncStatus> syncStatus();
+
+	/**
+	 * Returns the record of whether an error has stopped the engine of the lock manager.
+	 */
+	EngineBreakdown breakdown();
 
 	/** Returns the {@link LockMonitor#serverConflict()}, if one is known. */
 	@Nullable String serverConflict();

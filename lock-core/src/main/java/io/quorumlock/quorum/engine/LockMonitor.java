@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import io.quorumlock.Checkpoint;
 import io.quorumlock.FencingToken;
 import io.quorumlock.LockName;
+import io.quorumlock.NodeHealth;
 import io.quorumlock.QuorumHealth;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.node.Operation;
@@ -20,6 +21,7 @@ import io.quorumlock.quorum.acquire.OwnerQuery;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.quorum.lease.ClosedManagerFailure;
+import io.quorumlock.quorum.lease.EngineAnswers;
 import io.quorumlock.quorum.lease.LeaseGroups;
 import io.quorumlock.quorum.lease.QuorumCheckpoint;
 import io.quorumlock.quorum.link.VotingNodes;
@@ -109,6 +111,19 @@ public final class LockMonitor {
 	}
 
 	/**
+	 * Returns the health of an engine that has broken down, and so uses no node.
+	 * @return the health, in which all nodes are down
+	 */
+	public QuorumHealth healthAfterBreakdown() {
+		String detail = "not used, because " + this.thread.breakdown().describe();
+		return new QuorumHealth(this.nodes.quorum(),
+				this.nodes.links()
+					.stream()
+					.map((link) -> new NodeHealth(link.name(), false, false, null, link.breakerState(), detail))
+					.toList());
+	}
+
+	/**
 	 * Returns the statistics of the calls to the nodes.
 	 * @return one entry for each node, in the order of the nodes
 	 */
@@ -181,7 +196,8 @@ public final class LockMonitor {
 	 */
 	public CompletableFuture<Optional<Checkpoint.Saved>> queryValue(LockName lock, String key) {
 		String name = this.settings.fullNames(lock).get(0);
-		return QuorumCheckpoint.query(lock, new Operation.QueryValue(name, key), this.nodes, this.sync);
+		return new EngineAnswers(this.thread, this.settings)
+			.guard(QuorumCheckpoint.query(lock, new Operation.QueryValue(name, key), this.nodes, this.sync), lock);
 	}
 
 	/**

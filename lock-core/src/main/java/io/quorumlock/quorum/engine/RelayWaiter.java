@@ -8,8 +8,9 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-import io.quorumlock.LockName;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.lease.EngineAnswers;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
 
@@ -30,6 +31,8 @@ public final class RelayWaiter implements Waiter {
 	/** The callers that have their result and have not been woken yet. */
 	private final Queue<CompletableFuture<Void>> served = new ConcurrentLinkedQueue<>();
 
+	private final EngineAnswers answers;
+
 	private final Timers timers;
 
 	private final int atOnce;
@@ -43,29 +46,34 @@ public final class RelayWaiter implements Waiter {
 	private boolean hasTimer;
 
 	/** Creates a waiter that wakes enough callers at once to keep all processors busy. */
-	public RelayWaiter(Timers timers) {
-		this(timers, 2 * Runtime.getRuntime().availableProcessors());
+	public RelayWaiter(EngineAnswers answers) {
+		this(answers, 2 * Runtime.getRuntime().availableProcessors());
 	}
 
-	RelayWaiter(Timers timers, int atOnce) {
-		this.timers = timers;
+	RelayWaiter(EngineAnswers answers, int atOnce) {
+		this.answers = answers;
+		this.timers = answers.thread().timers();
 		this.atOnce = atOnce;
+		this.timers.breakdown().onBreakdown(() -> wake(Integer.MAX_VALUE));
 	}
 
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored")
-	public AcquireResult await(LockName lock, Duration wait, Supplier<CompletableFuture<AcquireResult>> start)
+	public AcquireResult await(LeaseRequest request, Duration wait, Supplier<CompletableFuture<AcquireResult>> start)
 			throws InterruptedException, ExecutionException {
 		CompletableFuture<AcquireResult> result = start.get();
 		if (!result.isDone()) {
+			long since = this.answers.thread().nanos();
 			CompletableFuture<Void> woken = new CompletableFuture<>();
 			result.whenComplete((outcome, failure) -> wakeSoon(woken));
 			try {
-				Waits.get(woken);
+				if (!this.answers.await(woken, this.answers.timeFor(request, wait)) && !result.isDone()) {
+					throw this.answers.notAcquired(request.lock(), since);
+				}
 			}
 			finally {
-				// A caller that was woken wakes the next caller. A caller that was
-				// interrupted completes its own future, so that the relay skips it.
+				// A caller that was woken wakes the next caller. A caller that has given
+				// up completes its own future, so that the relay skips it.
 				if (!woken.complete(null)) {
 					wake(1);
 				}
@@ -75,7 +83,7 @@ public final class RelayWaiter implements Waiter {
 	}
 
 	private void wakeSoon(CompletableFuture<Void> caller) {
-		if (!this.timers.inThread()) {
+		if (!this.timers.inThread() || this.timers.breakdown().hasOccurred()) {
 			caller.complete(null);
 			return;
 		}

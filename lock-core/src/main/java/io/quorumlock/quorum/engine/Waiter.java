@@ -5,7 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
 
-import io.quorumlock.LockName;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.quorum.acquire.AcquireResult;
 
 /**
@@ -19,9 +20,10 @@ public interface Waiter {
 	/**
 	 * Starts an acquisition, and waits for its outcome on the calling thread. The calling
 	 * thread must not be the engine thread.
+	 * @throws QuorumUnavailableException if the engine does not answer in time
 	 * @throws ExecutionException if the acquisition failed with an unexpected exception
 	 */
-	AcquireResult await(LockName lock, Duration wait, Supplier<CompletableFuture<AcquireResult>> start)
+	AcquireResult await(LeaseRequest request, Duration wait, Supplier<CompletableFuture<AcquireResult>> start)
 			throws InterruptedException, ExecutionException;
 
 }

@@ -88,6 +88,11 @@ public final class LeaseGroups implements InstanceHoldings {
 			.anyMatch((voters) -> !voters.isEmpty() && voters.votesWithout(1 << node) < group.nodes().quorum()));
 	}
 
+	/** Sets the timers for the deadlines again, because an error may have lost them. */
+	public void watchDeadlines() {
+		all().forEach((group) -> group.voterSets().forEach(VoterSet::arm));
+	}
+
 	/** Returns whether a lock is held, or must stay taken. */
 	public boolean keepsLocks() {
 		return all().anyMatch(LeaseGroup::keepsLocks);

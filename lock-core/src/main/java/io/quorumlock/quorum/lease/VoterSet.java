@@ -190,7 +190,8 @@ public final class VoterSet {
 		return (bit < FORMER) ? this.sessions.current(bit) : this.sessions.former(bit - FORMER);
 	}
 
-	private void arm() {
+	/** Sets a timer for the deadline. A second timer does no harm. */
+	void arm() {
 		this.timer = this.group.thread().schedule(this.deadline.remainingNanos(this.ticker), this::due);
 	}
 

@@ -3,6 +3,7 @@ package io.quorumlock.quorum.link;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.time.EngineBreakdown;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -48,6 +49,11 @@ public final class BatchingTimers implements Timers {
 	@Override
 	public Timer schedule(long delayNanos, Runnable task) {
 		return this.timers.schedule(delayNanos, task);
+	}
+
+	@Override
+	public EngineBreakdown breakdown() {
+		return this.timers.breakdown();
 	}
 
 	@Override

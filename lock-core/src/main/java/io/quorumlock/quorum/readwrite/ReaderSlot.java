@@ -89,6 +89,16 @@ final class ReaderSlot implements ParentLock, EndHandler {
 		if (!this.lease.isHeld()) {
 			return false;
 		}
+		try {
+			return joinIfOpen(caller);
+		}
+		catch (Error ex) {
+			this.locks.thread().breakdown().report(ex);
+			throw ex;
+		}
+	}
+
+	private boolean joinIfOpen(QueuedCaller caller) {
 		CallerLease reader;
 		boolean refresh;
 		synchronized (this) {

@@ -155,7 +155,7 @@ public final class RollCall implements RestartGuard.Heartbeats {
 	public CompletableFuture<Void> introduction() {
 		CompletableFuture<Void> done = new CompletableFuture<>();
 		this.thread.run(() -> awaitIntroduction(this.thread.nanos(), done), () -> done.complete(null));
-		return done;
+		return this.thread.guard(done, () -> null);
 	}
 
 	private void awaitIntroduction(long since, CompletableFuture<Void> done) {

@@ -276,8 +276,8 @@ class QuorumLockManagerTests {
 		stepped.hold(ORDER.withRetain(Duration.ofSeconds(1))).close();
 		// A callback executor that is always faster than the caller
 		Executor prompt = (task) -> CompletableFuture.runAsync(task, this.callbacks).join();
-		QuorumLockManager quick = new QuorumLockManager(stepped.engine(), prompt, new RelayWaiter(stepped.timers()),
-				LockPolicy.NONE);
+		QuorumLockManager quick = new QuorumLockManager(stepped.engine(), prompt,
+				new RelayWaiter(RelayWaiterTests.answersOf(stepped.timers())), LockPolicy.NONE);
 		assertThat(quick.executeAsync(ORDER, (lease) -> CompletableFuture.completedFuture(Thread.currentThread())))
 			.isCompletedWithValue(Thread.currentThread());
 	}

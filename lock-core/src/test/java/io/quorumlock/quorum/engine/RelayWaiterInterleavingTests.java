@@ -6,7 +6,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
-import io.quorumlock.LockName;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.testing.Race;
 import io.quorumlock.testing.SteppedEngine;
@@ -33,8 +33,8 @@ class RelayWaiterInterleavingTests {
 
 	private void everyCallerIsWoken(Race race) {
 		SteppedTimers timers = new SteppedTimers();
-		RelayWaiter waiter = new RelayWaiter(timers, 1);
-		LockName lock = SteppedEngine.ORDERS.lock();
+		RelayWaiter waiter = new RelayWaiter(RelayWaiterTests.answersOf(timers), 1);
+		LeaseRequest lock = SteppedEngine.ORDERS;
 		CompletableFuture<AcquireResult> first = new CompletableFuture<>();
 		CompletableFuture<AcquireResult> second = new CompletableFuture<>();
 		race.thread(() -> waiter.await(lock, Duration.ZERO, () -> first));

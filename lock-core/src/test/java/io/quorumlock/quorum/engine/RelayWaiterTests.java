@@ -10,11 +10,16 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
-import io.quorumlock.LockName;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.lease.EngineAnswers;
+import io.quorumlock.testing.ManualTicker;
 import io.quorumlock.testing.ManualTimers;
+import io.quorumlock.testing.PatientSettings;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.time.EngineLoop;
+import io.quorumlock.time.EngineThread;
+import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
 import org.junit.jupiter.api.Test;
 
@@ -28,7 +33,7 @@ class RelayWaiterTests {
 
 	private final ManualTimers timers = new ManualTimers();
 
-	private RelayWaiter waiter = new RelayWaiter(this.timers, 1);
+	private RelayWaiter waiter = new RelayWaiter(answersOf(this.timers), 1);
 
 	@Test
 	void callersWakeEachOther() throws Exception {
@@ -80,7 +85,7 @@ class RelayWaiterTests {
 	@Test
 	void lastTaskOfAnEngineThatEndsWakesItsCallers() throws Exception {
 		EngineLoop loop = new EngineLoop();
-		this.waiter = new RelayWaiter(loop, 1);
+		this.waiter = new RelayWaiter(answersOf(loop), 1);
 		Caller caller = parked();
 		loop.execute(() -> {
 			loop.close();
@@ -89,13 +94,19 @@ class RelayWaiterTests {
 		assertThat(caller.returned.get()).isSameAs(OUTCOME);
 	}
 
+	/** The clock stands still, so no wait reaches its limit. */
+	static EngineAnswers answersOf(Timers timers) {
+		return new EngineAnswers(new EngineThread(new ManualTicker(), timers, Runnable::run),
+				PatientSettings.of("test", "one", 1));
+	}
+
 	private Caller parked() {
 		return parked(new CompletableFuture<>());
 	}
 
 	private Caller parked(CompletableFuture<AcquireResult> result) {
 		FutureTask<AcquireResult> returned = new FutureTask<>(
-				() -> this.waiter.await(LockName.of("orders"), Duration.ZERO, () -> result));
+				() -> this.waiter.await(LeaseRequest.of("orders"), Duration.ZERO, () -> result));
 		Thread thread = new Thread(returned);
 		thread.setDaemon(true);
 		thread.start();

@@ -33,6 +33,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
 import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
@@ -101,9 +102,11 @@ class LockManagerConfiguration {
 	@Conditional(OnStoreNeeded.class)
 	QuorumLockManager quorumLockManager(ObjectProvider<LeaseNodes> store, CallbackThreads lockCallbacks,
 			LockSettings lockSettings, LockProperties properties, ObjectProvider<LockListener> listeners,
-			ConfigurableListableBeanFactory beans, TimeSource time) {
+			ConfigurableApplicationContext context, TimeSource time) {
+		ConfigurableListableBeanFactory beans = context.getBeanFactory();
 		for (String name : beans.getBeanNamesForType(LockManager.class, false, false)) {
 			if (!beans.isCurrentlyInCreation(name) && beans.getBean(name) instanceof QuorumLockManager own) {
+				BrokenLiveness.watch(own, context, lockCallbacks.executor());
 				return own;
 			}
 		}
@@ -117,6 +120,7 @@ class LockManagerConfiguration {
 			Optional.ofNullable(connected.refusal()).ifPresent(manager.engine().store()::markMissing);
 		}
 		listeners.orderedStream().forEach(manager.engine().monitor()::listen);
+		BrokenLiveness.watch(manager, context, lockCallbacks.executor());
 		introduce(manager.engine().rollCall());
 		if (properties.confirmRelease()) {
 			QuorumLockManager.internalsOf(manager).confirmReleases();

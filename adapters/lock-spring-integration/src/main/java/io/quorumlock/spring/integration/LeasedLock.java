@@ -10,6 +10,7 @@ import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.internal.EngineLease;
 import io.quorumlock.internal.LibraryRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -150,19 +151,31 @@ final class LeasedLock implements DistributedLock {
 				}
 			}
 			else {
-				this.lease = acquisition.acquire();
+				this.lease = keep(acquisition.acquire());
 			}
 			entered = this.lease != null;
 		}
 		finally {
-			if (entered) {
-				this.pool.held(this);
-			}
-			else {
+			if (!entered) {
 				this.local.unlock();
 			}
 		}
 		return entered;
+	}
+
+	/** Registers a new lease with the pool, or gives it up if that fails. */
+	private @Nullable Lease keep(@Nullable Lease acquired) {
+		if (acquired != null) {
+			try {
+				this.pool.held(this);
+			}
+			catch (Error ex) {
+				EngineLease.discard(acquired);
+				this.pool.released(this);
+				throw ex;
+			}
+		}
+		return acquired;
 	}
 
 	@Override
@@ -186,6 +199,10 @@ final class LeasedLock implements DistributedLock {
 		try {
 			ensureHeld(ending);
 			ending.close();
+		}
+		catch (Error ex) {
+			EngineLease.discard(ending);
+			throw ex;
 		}
 		finally {
 			this.lease = null;

@@ -5,7 +5,6 @@ import java.util.List;
 import io.quorumlock.election.CommandResult;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.schedule.stored.JobStatus;
-import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -35,7 +34,7 @@ public class LockJobsEndpoint {
 	/** Returns all jobs with their state and their last runs. */
 	@ReadOperation
 	public JobsDescriptor jobs() {
-		return new JobsDescriptor(Waits.join(this.coordinator.readStatus()));
+		return new JobsDescriptor(EndpointWait.awaitJobs(this.coordinator.readStatus()));
 	}
 
 	/**
@@ -45,7 +44,7 @@ public class LockJobsEndpoint {
 	@ReadOperation
 	public @Nullable JobStatus job(@Selector String name) {
 		try {
-			return Waits.join(this.coordinator.readStatus(name));
+			return EndpointWait.awaitJobs(this.coordinator.readStatus(name));
 		}
 		catch (IllegalArgumentException ex) {
 			return null;

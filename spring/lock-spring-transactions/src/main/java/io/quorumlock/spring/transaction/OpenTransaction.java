@@ -105,11 +105,10 @@ final class OpenTransaction implements TransactionSynchronization {
 	 */
 	boolean keep(SharedLease lease) {
 		if ((this.origin != null && this.origin.enclosing().contains(lease)) || this.kept.contains(lease)
-				|| !lease.join()) {
+				|| !lease.keepUntil(this.completion)) {
 			return false;
 		}
 		this.kept.add(lease);
-		whenComplete(lease::leave);
 		return true;
 	}
 

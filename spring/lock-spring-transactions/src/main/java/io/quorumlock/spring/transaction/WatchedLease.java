@@ -107,7 +107,14 @@ final class WatchedLease extends ForwardingLease {
 		if (this.keptUntil == null || this.keptUntil.isDone()) {
 			return false;
 		}
-		CompletableFuture<Void> unused = this.keptUntil.thenRun(target()::release);
+		try {
+			CompletableFuture<Void> unused = this.keptUntil.thenRun(target()::release);
+		}
+		catch (Error ex) {
+			// The transaction checks the lease before it commits
+			discard();
+			throw ex;
+		}
 		return true;
 	}
 

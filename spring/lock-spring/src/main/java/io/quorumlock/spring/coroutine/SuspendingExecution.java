@@ -3,6 +3,7 @@ package io.quorumlock.spring.coroutine;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
@@ -114,7 +115,7 @@ public final class SuspendingExecution extends ContinuationImpl {
 	private @Nullable Object afterWait(CarriedLeases outer, ReentrantJoin reentry, CompletableFuture<Lease> acquired,
 			@Nullable Object outcome) {
 		if (outcome instanceof Lease lease) {
-			return run(outer, reentry.with(QuorumLockManager.internalsOf(this.locks).share(lease)));
+			return run(outer, reentry.withOrLeave(QuorumLockManager.internalsOf(this.locks).share(lease)));
 		}
 		reentry.abandon();
 		// The caller may have been cancelled after the grant, but before it resumed
@@ -123,7 +124,13 @@ public final class SuspendingExecution extends ContinuationImpl {
 	}
 
 	private @Nullable Object run(CarriedLeases outer, SharedLease shared) {
-		this.next = (outcome) -> release(shared, check(shared.lease(), outcome));
+		try {
+			this.next = (outcome) -> release(shared, check(shared.lease(), outcome));
+		}
+		catch (Error ex) {
+			shared.leave();
+			throw ex;
+		}
 		shared.lease().ensureHeld();
 		CarriedLeases leases = outer.with(shared);
 		CoroutineContext added = new LeaseElement(leases, getContext());
@@ -159,7 +166,7 @@ public final class SuspendingExecution extends ContinuationImpl {
 			try {
 				lease.ensureHeld();
 			}
-			catch (RuntimeException ex) {
+			catch (RuntimeException | Error ex) {
 				return ResultKt.createFailure(ex);
 			}
 		}
@@ -167,10 +174,11 @@ public final class SuspendingExecution extends ContinuationImpl {
 	}
 
 	private @Nullable Object release(SharedLease shared, @Nullable Object outcome) {
+		CompletionStage<Void> left = shared.leave();
 		ThreadBinding.removeIfStale();
 		this.next = (released) -> end(outcome, released);
 		// A copy, so that cancelling the caller does not cancel the release
-		return FutureKt.await(shared.leave().toCompletableFuture().copy(), this);
+		return FutureKt.await(left.toCompletableFuture().copy(), this);
 	}
 
 	private static @Nullable Object end(@Nullable Object outcome, @Nullable Object released) {

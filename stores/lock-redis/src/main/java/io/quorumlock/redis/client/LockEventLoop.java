@@ -36,7 +36,9 @@ final class LockEventLoop implements AutoCloseable {
 
 	private final ClientResources resources;
 
-	private final Timers timers;
+	private final ExecutorTimers timers;
+
+	private volatile boolean closed;
 
 	private volatile @Nullable Thread thread;
 
@@ -61,10 +63,22 @@ final class LockEventLoop implements AutoCloseable {
 	}
 
 	private Thread newThread(Runnable task) {
-		Thread created = new FastThreadLocalThread(task, THREAD_NAME);
+		Thread created = new FastThreadLocalThread(() -> run(task), THREAD_NAME);
 		created.setDaemon(true);
 		this.thread = created;
 		return created;
+	}
+
+	/** Netty ends its loop for good after an error outside a task. */
+	private void run(Runnable loop) {
+		try {
+			loop.run();
+		}
+		finally {
+			if (!this.closed) {
+				this.timers.threadEnds();
+			}
+		}
 	}
 
 	/**
@@ -86,6 +100,8 @@ final class LockEventLoop implements AutoCloseable {
 	@Override
 	@SuppressWarnings("FutureReturnValueIgnored")
 	public void close() {
+		this.closed = true;
+		this.timers.closeSubstitute();
 		this.resources.shutdown(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS);
 		this.group.shutdownGracefully(0, CLOSE_MILLIS, TimeUnit.MILLISECONDS);
 		Thread running = this.thread;

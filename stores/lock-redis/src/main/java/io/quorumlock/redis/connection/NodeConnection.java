@@ -329,6 +329,16 @@ final class NodeConnection implements ServerConnection {
 	}
 
 	private void arrived(PendingBatch batch, @Nullable Object reply, @Nullable Throwable failure) {
+		try {
+			concludeOnEngineThread(batch, reply, failure);
+		}
+		catch (Error ex) {
+			// The future of the command would swallow the error
+			this.thread.breakdown().report(ex);
+		}
+	}
+
+	private void concludeOnEngineThread(PendingBatch batch, @Nullable Object reply, @Nullable Throwable failure) {
 		ConnectionFailure.logIfUnexpected(this.failures, "running lock operations", failure);
 		if (this.thread.inThread() && !this.sending) {
 			this.failures.run("handling an answer", () -> conclude(batch, reply, failure));

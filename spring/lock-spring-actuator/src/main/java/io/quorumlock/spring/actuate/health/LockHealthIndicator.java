@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The check behind the {@code lock} health indicator. It reports {@code UP} while the
  * store of the {@link LockManager} can grant locks, and {@code OUT_OF_SERVICE} otherwise.
- * A conflict between instances appears in the details, but does not change the status.
+ * It reports {@code DOWN} if an error has stopped the lock engine. A conflict between
+ * instances appears in the details, but does not change the status.
  *
  * @param failover supplies a description of what a failover can do to locks, or
  * {@code null} if the store does not fail over
@@ -41,6 +42,10 @@ public record LockHealthIndicator(LockManager lockManager, Supplier<@Nullable St
 
 	@Override
 	public HealthReport call() throws Exception {
+		String breakdown = QuorumLockManager.internalsOf(this.lockManager).breakdown().describe();
+		if (breakdown != null) {
+			return new HealthReport(Status.DOWN, Map.of("broken", "All calls for locks fail, because " + breakdown));
+		}
 		QuorumHealth health = Waits.get(this.lockManager.health(), LIMIT);
 		Map<String, NodeSyncDescriptor> sync = NodeSyncDescriptor.of(health,
 				QuorumLockManager.internalsOf(this.lockManager).syncStatus());

@@ -31,7 +31,6 @@ import io.quorumlock.spring.schedule.run.DynamicJobScheduler;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.stored.JobPause;
-import io.quorumlock.spring.time.Futures;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -170,7 +169,7 @@ public final class CoordinatedJobs implements Jobs {
 
 	private void save(JobPoller job, @Nullable JobPause pause) {
 		this.store.get().requirePauses(job.job().name());
-		Futures.await(job.job().pauses().save(pause));
+		this.store.get().await(job.job().pauses().save(pause));
 		job.on(PollEvent.PAUSE_CHANGED);
 	}
 

@@ -17,6 +17,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
+import io.quorumlock.internal.EngineLease;
 import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.job.ScheduledRun;
@@ -87,7 +88,7 @@ record ItemRunner(JobState job, Supplier<JobStore> store, TimeSource time, Appli
 	@Nullable Result run(ItemRound round, LockName item, List<ItemStep> steps, Runnable whenAStepBegins)
 			throws InterruptedException {
 		// Other instances run most of the items, and a query costs less than a lock
-		Result seen = resultOf(Futures.await(this.job.repository().queryItem(item)), round, steps);
+		Result seen = resultOf(this.store.get().await(this.job.repository().queryItem(item)), round, steps);
 		if (seen != null) {
 			return seen;
 		}
@@ -96,15 +97,25 @@ record ItemRunner(JobState job, Supplier<JobStore> store, TimeSource time, Appli
 		if (lease == null) {
 			return null;
 		}
-		Instant deadline = deadline(request);
-		SharedLease shared = new SharedLease(this.locks, lease);
+		SharedLease shared = share(lease);
 		try {
-			Optional<Checkpoint.Saved> saved = Futures.await(this.job.repository().readItem(lease));
+			Instant deadline = deadline(request);
+			Optional<Checkpoint.Saved> saved = this.store.get().await(this.job.repository().readItem(lease));
 			seen = resultOf(saved, round, steps);
 			return (seen != null) ? seen : runMissing(round, shared, saved, steps, deadline, whenAStepBegins);
 		}
 		finally {
 			shared.leave();
+		}
+	}
+
+	private SharedLease share(Lease lease) {
+		try {
+			return new SharedLease(this.locks, lease);
+		}
+		catch (Error ex) {
+			EngineLease.discard(lease);
+			throw ex;
 		}
 	}
 

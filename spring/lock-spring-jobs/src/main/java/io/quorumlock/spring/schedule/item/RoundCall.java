@@ -29,7 +29,6 @@ import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.stored.ItemRecord;
 import io.quorumlock.spring.schedule.stored.ItemStep;
 import io.quorumlock.spring.schedule.stored.JobView;
-import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.task.TaskDecorator;
@@ -98,14 +97,14 @@ final class RoundCall {
 		RoundOpener opener = new RoundOpener(this.job, decision);
 		this.poller.begin();
 		try {
-			Futures.await(this.job.origin().register());
+			this.store.get().await(this.job.origin().register());
 			if (reason == TaskCallReason.OPERATOR) {
-				Futures.await(this.job.pauses().refresh());
+				this.store.get().await(this.job.pauses().refresh());
 			}
 			if (decision.isHeldBack()) {
 				return null;
 			}
-			JobView view = Futures.await(this.job.repository().underControlLocks(opener::openIfDue));
+			JobView view = this.store.get().await(this.job.repository().underControlLocks(opener::openIfDue));
 			HistoryEntry entry = view.newerFormat().isEmpty() ? opener.latestRound(view) : null;
 			// A catch-up does not join a round that is over. Spring's own calls do,
 			// because they may bring other items

@@ -11,7 +11,6 @@ import io.quorumlock.spring.schedule.scheduler.TaskTiming;
 import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
-import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +58,7 @@ public final class CallFilter {
 		}
 		boolean isQuerying = this.queriesFirst && reason == TaskCallReason.TICK && !isDone(scheduled, reason);
 		if (isQuerying) {
-			Futures.await(this.stateReader.refresh());
+			this.store.get().await(this.stateReader.refresh());
 		}
 		boolean isDone = isDone(scheduled, reason);
 		if (isDone || (isQuerying && this.job.pauses().current() != null)) {

@@ -8,6 +8,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.LockException;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.schedule.repository.JobStore;
@@ -159,6 +160,16 @@ public final class JobPoller {
 	 */
 	public CompletableFuture<Boolean> readState() {
 		return this.stateReader.refresh().handle((done, failure) -> failure == null && this.store.get().canBeQueried());
+	}
+
+	/** Does what {@link #readState()} does, and blocks until that has ended. */
+	public void awaitState() {
+		try {
+			this.store.get().await(readState());
+		}
+		catch (QuorumUnavailableException ex) {
+			// The last known state applies, as after any other failure
+		}
 	}
 
 	/** Starts polling, unless it has been started before. */

@@ -14,6 +14,7 @@ import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.engine.Coordination;
+import io.quorumlock.quorum.lease.EngineAnswers;
 
 /** The store as the engine of the starter's lock manager reaches it. */
 record EngineJobStore(Coordination engine) implements JobStore {
@@ -22,6 +23,15 @@ record EngineJobStore(Coordination engine) implements JobStore {
 
 	/** How long a catch-up waits for a lock that was free a moment ago. */
 	private static final Duration CATCH_UP_WAIT = Duration.ofSeconds(1);
+
+	/**
+	 * The most requests that one answer takes: a control lock, a read, a save and a
+	 * release.
+	 */
+	private static final int MOST_REQUESTS = 2 * EngineAnswers.SEVERAL_REQUESTS;
+
+	/** Stands in an exception for the locks of the job. */
+	private static final LockName JOBS = LockName.of("jobs");
 
 	@Override
 	public String instance() {
@@ -60,6 +70,15 @@ record EngineJobStore(Coordination engine) implements JobStore {
 	}
 
 	@Override
+	public <T> T await(CompletableFuture<T> answer) {
+		return answers().get(answer, JOBS, MOST_REQUESTS);
+	}
+
+	private EngineAnswers answers() {
+		return new EngineAnswers(this.engine.thread(), this.engine.settings());
+	}
+
+	@Override
 	public CompletableFuture<Lease> controlLock(String key) {
 		LockName lock = LockName.ofJob(key);
 		Duration wait = Collections.max(List.of(SHORTEST_WAIT, this.engine.settings().storeTimeout()));
@@ -91,7 +110,7 @@ record EngineJobStore(Coordination engine) implements JobStore {
 		}
 		CompletableFuture<OwnerReport> owner = new CompletableFuture<>();
 		this.engine.queryAgreedOwner(lock, owner::complete);
-		return owner.thenApply((report) -> Optional.of(report).filter(OwnerReport::quorum));
+		return answers().guard(owner, lock).thenApply((report) -> Optional.of(report).filter(OwnerReport::quorum));
 	}
 
 	private CompletableFuture<AcquireResult> acquire(LockName lock, Duration wait) {

@@ -2,22 +2,25 @@ package io.quorumlock.spring.schedule.repository;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LockException;
 import io.quorumlock.LockName;
+import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.internal.EngineLease;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.engine.Coordination;
 import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Gives jobs access to the store without taking a job's own lock, which a run may hold
@@ -25,7 +28,7 @@ import io.quorumlock.spring.time.Futures;
  * <p>
  * For writes, each key of a job has a second lock, the <em>control lock</em>
  * ({@link LockName#ofJob}). It guards the pause, the schedule and the rounds, and is only
- * held for a moment. No method blocks.
+ * held for a moment. Only {@link #await} blocks.
  */
 public sealed interface JobStore permits EngineJobStore, NoJobStore {
 
@@ -73,16 +76,40 @@ public sealed interface JobStore permits EngineJobStore, NoJobStore {
 	 */
 	default <T> CompletableFuture<T> locked(List<String> keys,
 			Function<Function<String, Lease>, CompletableFuture<T>> work) {
-		Map<String, Lease> held = new ConcurrentSkipListMap<>();
-		CompletableFuture<?> acquired = CompletableFuture.completedFuture(null);
-		for (String key : new TreeSet<>(keys)) {
-			acquired = acquired.thenCompose((former) -> controlLock(key)).thenAccept((lease) -> held.put(key, lease));
+		// A full heap must not cost a lock, so the whole chain exists before the first
+		// request
+		List<String> sorted = List.copyOf(new TreeSet<>(keys));
+		AtomicReferenceArray<@Nullable Lease> held = new AtomicReferenceArray<>(sorted.size());
+		CompletableFuture<Boolean> start = new CompletableFuture<>();
+		CompletableFuture<?> acquired = start;
+		for (int i = 0; i < sorted.size(); i++) {
+			int index = i;
+			acquired = acquired.thenCompose((former) -> controlLock(sorted.get(index)))
+				.thenAccept((lease) -> held.set(index, lease));
 		}
 		CompletableFuture<T> result = acquired
-			.thenCompose((done) -> work.apply((key) -> Objects.requireNonNull(held.get(key))));
-		return result.handle((value, failure) -> List.copyOf(held.values()))
-			.thenCompose((leases) -> Futures.all(leases, Lease::release))
-			.thenCompose((released) -> result);
+			.thenCompose((done) -> work.apply((key) -> Objects.requireNonNull(held.get(sorted.indexOf(key)))));
+		CompletableFuture<T> released = result.handle((value, failure) -> release(held))
+			.thenCompose(Function.identity())
+			.thenCompose((done) -> result);
+		start.complete(true);
+		return released;
+	}
+
+	private static CompletableFuture<List<Void>> release(AtomicReferenceArray<@Nullable Lease> held) {
+		try {
+			return Futures.all(IntStream.range(0, held.length()).mapToObj(held::get).filter(Objects::nonNull).toList(),
+					Lease::release);
+		}
+		catch (Error ex) {
+			for (int i = 0; i < held.length(); i++) {
+				Lease lease = held.get(i);
+				if (lease != null) {
+					EngineLease.discard(lease);
+				}
+			}
+			throw ex;
+		}
 	}
 
 	/**
@@ -101,6 +128,13 @@ public sealed interface JobStore permits EngineJobStore, NoJobStore {
 		inOneBatch(() -> turn.complete(true));
 		return result;
 	}
+
+	/**
+	 * Blocks until an answer that depends on the store is there, and throws its exception
+	 * unwrapped.
+	 * @throws QuorumUnavailableException if the lock engine does not answer
+	 */
+	<T> T await(CompletableFuture<T> answer);
 
 	/** Takes the control lock of one key, or fails with a {@link LockException}. */
 	CompletableFuture<Lease> controlLock(String key);

@@ -9,6 +9,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.quorum.acquire.OwnerReport;
+import io.quorumlock.spring.time.Futures;
 
 /**
  * Takes the place of the store if the application has replaced the lock manager with its
@@ -52,6 +53,11 @@ final class NoJobStore implements JobStore {
 	@Override
 	public void inOneBatch(Runnable requests) {
 		requests.run();
+	}
+
+	@Override
+	public <T> T await(CompletableFuture<T> answer) {
+		return Futures.await(answer);
 	}
 
 	@Override

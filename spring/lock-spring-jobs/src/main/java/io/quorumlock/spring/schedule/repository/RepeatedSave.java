@@ -3,6 +3,7 @@ package io.quorumlock.spring.schedule.repository;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -11,6 +12,8 @@ import io.quorumlock.Lease;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.time.MemoryRetry;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A save that is retried while the store is unavailable, for as long as the lease is
@@ -26,6 +29,10 @@ public final class RepeatedSave {
 	private final CompletableFuture<Void> attempted = new CompletableFuture<>();
 
 	private final CompletableFuture<Void> saved = new CompletableFuture<>();
+
+	private final Runnable fail = () -> this.saved.completeExceptionally(Objects.requireNonNull(this.error));
+
+	private volatile @Nullable Error error;
 
 	private final Lease lease;
 
@@ -57,7 +64,16 @@ public final class RepeatedSave {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void attempt(Duration pause) {
-		Futures.attempt(this.save).whenComplete((done, failure) -> {
+		try {
+			Futures.attempt(this.save).whenComplete((done, failure) -> attempted(pause, failure));
+		}
+		catch (Error ex) {
+			giveUp(ex);
+		}
+	}
+
+	private void attempted(Duration pause, @Nullable Throwable failure) {
+		try {
 			if (failure == null) {
 				this.saved.complete(null);
 			}
@@ -69,7 +85,19 @@ public final class RepeatedSave {
 			else {
 				this.saved.completeExceptionally(Futures.cause(failure));
 			}
-		});
+		}
+		catch (Error ex) {
+			giveUp(ex);
+		}
+	}
+
+	/**
+	 * The lease is kept until the save has an outcome, so it needs one even on a full
+	 * heap.
+	 */
+	private void giveUp(Error cause) {
+		this.error = cause;
+		MemoryRetry.run(this.fail);
 	}
 
 	private boolean isWorthRepeating(Throwable failure) {

@@ -27,7 +27,6 @@ import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.Schedule;
-import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -106,7 +105,7 @@ public final class RunDecision {
 		if (this.reason == TaskCallReason.OPERATOR) {
 			return false;
 		}
-		Obstacles found = Futures.await(Objects.requireNonNullElseGet(this.obstacles, this::ask));
+		Obstacles found = this.store.get().await(Objects.requireNonNullElseGet(this.obstacles, this::ask));
 		if (found.isPaused()) {
 			SkipLog.skipped(this.job, SkipLog.PAUSED);
 			this.poller.on(PollEvent.CALL_DECIDED);

@@ -24,7 +24,6 @@ import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobTiming;
-import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 
@@ -243,8 +242,8 @@ public final class ScheduledCall {
 		RunRepository repository = this.job.repository().under(acquired);
 		JobView view = this.job.viewUnder(acquired.fencingToken());
 		if (view == null) {
-			Futures.await(this.job.origin().register());
-			JobView read = Futures.await(this.store.get().together(() -> {
+			this.store.get().await(this.job.origin().register());
+			JobView read = this.store.get().await(this.store.get().together(() -> {
 				this.decision.askAhead();
 				return repository.read();
 			}));

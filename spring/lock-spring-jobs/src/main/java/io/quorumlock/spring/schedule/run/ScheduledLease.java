@@ -10,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 import io.quorumlock.Lease;
+import io.quorumlock.internal.EngineLease;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.job.internal.RunScope;
 import io.quorumlock.quorum.lease.CallerLease;
@@ -25,7 +26,6 @@ import io.quorumlock.spring.schedule.stored.JobView;
 import io.quorumlock.spring.schedule.stored.SavedRun;
 import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.time.TimeSource;
-import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -124,16 +124,46 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 					: new IllegalStateException("The run of job " + this.poller.job().name() + " was cut short")));
 	}
 
+	/** Waits until the run is saved, which is tried for as long as the lease is held. */
 	void awaitEnd() {
-		Waits.join(this.ended);
+		boolean wasHeld;
+		do {
+			wasHeld = isHeld();
+			awaitRelease(this.ended);
+		}
+		while (wasHeld && !this.ended.isDone());
 	}
 
 	@Override
-	@SuppressWarnings("FutureReturnValueIgnored")
 	public CompletionStage<Void> release() {
 		if (!this.ending.compareAndSet(false, true)) {
 			return CompletableFuture.completedFuture(null);
 		}
+		try {
+			return saveAndRelease();
+		}
+		catch (Error ex) {
+			discard();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Gives the lease up without saving the run, so another instance may repeat the run.
+	 */
+	@Override
+	public void discard() {
+		this.ending.set(true);
+		super.discard();
+		try {
+			end();
+		}
+		catch (Error ex) {
+			// The job is idle by now, and its next tick starts its polls again
+		}
+	}
+
+	private CompletionStage<Void> saveAndRelease() {
 		RepeatedSave save = saveEnd();
 		// A leader keeps its role after the run, so no other instance can repeat the run,
 		// and the caller need not wait for the store
@@ -148,7 +178,12 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 		CompletableFuture<Void> released = save.saved()
 			.handle((done, failure) -> logIfUnsaved(failure))
 			.thenCompose((done) -> super.release())
-			.whenComplete((done, failure) -> end());
+			.whenComplete((done, failure) -> {
+				if (failure != null) {
+					super.discard();
+				}
+				end();
+			});
 		return isOfLeader ? CompletableFuture.completedFuture(null)
 				: released.acceptEither(save.postponed(), (either) -> {
 				});
@@ -160,7 +195,7 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 			this.scope.close();
 			this.scope = null;
 		}
-		Waits.join(release());
+		EngineLease.awaitRelease(this, release());
 	}
 
 	/** Releases the lease of a call that did not run the method. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.quorumlock.spring.schedule.polling.ApplicationState;
@@ -13,7 +14,6 @@ import io.quorumlock.spring.schedule.stored.HistoryEntry;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.Schedule;
-import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
@@ -95,7 +95,7 @@ final class SkippedTickHandler {
 		long patientSince = this.time.nanos();
 		Duration pause = FIRST_PAUSE;
 		while (isDue(job)) {
-			Futures.await(this.poller.readState());
+			this.poller.awaitState();
 			if (!isDue(job) || timing(job).view().history().isRunning() || isLeftToOtherInstance(job)) {
 				return null;
 			}
@@ -127,7 +127,8 @@ final class SkippedTickHandler {
 		CountDownLatch over = new CountDownLatch(1);
 		this.time.schedule(pause, over::countDown);
 		try {
-			Waits.run(over::await);
+			// The limit applies only if an error has cost the timer
+			Waits.run(() -> over.await(pause.plus(PATIENCE).toNanos(), TimeUnit.NANOSECONDS));
 			return !this.application.isStopped();
 		}
 		catch (InterruptedException ex) {

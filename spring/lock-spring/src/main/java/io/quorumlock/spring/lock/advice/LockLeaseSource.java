@@ -71,16 +71,17 @@ record LockLeaseSource(LockManager locks, LeaseRequest request, List<String> leg
 
 	@Override
 	public Lease acquire() {
+		LockManagerInternals internals = internals();
 		try {
 			Lease lease = LibraryRequest.run(this.definition.style().method(),
-					() -> internals().acquire(this.request, this.legacyKeys));
+					() -> internals.acquire(this.request, this.legacyKeys));
 			if (lease == null && MockitoMocks.isMock(this.locks)) {
 				return LeaseScope.unlocked();
 			}
 			if (this.definition.style().returnStyle() != ReturnStyle.DIRECT) {
 				// The thread that completes the future releases the lease, so the calling
 				// thread may end first without a warning
-				internals().detach(lease);
+				internals.detach(lease);
 			}
 			return lease;
 		}

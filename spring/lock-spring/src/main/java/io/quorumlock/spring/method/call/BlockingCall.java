@@ -79,11 +79,11 @@ public final class BlockingCall {
 		StackSpaceCheck.toJoin();
 		SharedLease outer = LeaseScope.find(this.source.origin(), this.source.lock());
 		if (outer != null && outer.allows(this.source.access()) && outer.join()) {
-			return runUnder(new LeaseUse(outer, null, CallObservation.NONE), false);
+			return runUnder(LeaseUse.ofJoined(outer), false);
 		}
 		ReentrantJoin reentry = reenter();
 		if (reentry.isComplete()) {
-			return runUnder(new LeaseUse(reentry.lease(), null, CallObservation.NONE), false);
+			return runUnder(LeaseUse.ofJoined(reentry.lease()), false);
 		}
 		try {
 			return acquireAndRun(reentry);
@@ -140,10 +140,29 @@ public final class BlockingCall {
 			return this.style.skipped();
 		}
 		this.acquired = true;
-		observation.acquired(lease);
-		SharedLease shared = this.source.share(lease);
-		CompletionStage<Void> completion = keep(shared, observation);
-		return runUnder(new LeaseUse(reentry.with(shared), completion, observation), this.source.isCheckedOnAcquire());
+		return runUnder(begin(lease, reentry, observation), this.source.isCheckedOnAcquire());
+	}
+
+	/**
+	 * Offers a new lease to the caller's transaction, and releases it if any step fails.
+	 */
+	private LeaseUse begin(Lease lease, ReentrantJoin reentry, CallObservation observation) {
+		SharedLease shared = null;
+		try {
+			observation.acquired(lease);
+			shared = this.source.share(lease);
+			CompletionStage<Void> completion = this.transaction.keep(shared);
+			shared = reentry.with(shared);
+			LeaseUse use = new LeaseUse(shared, observation);
+			if (completion != null) {
+				shared.keepUntil(completion);
+			}
+			return use;
+		}
+		catch (RuntimeException | Error ex) {
+			LeaseUse.abort(lease, shared, observation, ex);
+			throw ex;
+		}
 	}
 
 	/**
@@ -205,19 +224,6 @@ public final class BlockingCall {
 			if (ex == refusal && this.style.isStage()) {
 				return CompletableFuture.failedFuture(ex);
 			}
-			throw ex;
-		}
-	}
-
-	/**
-	 * Offers the lease to the caller's transaction, and releases the lease if that fails.
-	 */
-	private @Nullable CompletionStage<Void> keep(SharedLease shared, CallObservation observation) {
-		try {
-			return this.transaction.keep(shared);
-		}
-		catch (RuntimeException | Error ex) {
-			new LeaseUse(shared, null, observation).endAfter(ex);
 			throw ex;
 		}
 	}

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.method.call;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.Checkpoint;
@@ -8,13 +9,14 @@ import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockName;
+import io.quorumlock.internal.EngineLease;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A lease that delegates every method to another lease. Subclasses override what they do
  * differently.
  */
-public abstract class ForwardingLease implements Lease {
+public abstract class ForwardingLease implements Lease, EngineLease {
 
 	private final Lease lease;
 
@@ -97,6 +99,16 @@ public abstract class ForwardingLease implements Lease {
 	@Override
 	public void close() {
 		delegate().close();
+	}
+
+	@Override
+	public void discard() {
+		EngineLease.discard(this.lease);
+	}
+
+	@Override
+	public void awaitRelease(CompletableFuture<?> release) {
+		EngineLease.awaitRelease(this.lease, release);
 	}
 
 	@Override

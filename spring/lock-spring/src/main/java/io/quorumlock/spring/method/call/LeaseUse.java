@@ -1,24 +1,63 @@
 package io.quorumlock.spring.method.call;
 
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 import io.quorumlock.Lease;
+import io.quorumlock.internal.EngineLease;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.spring.observation.call.CallObservation;
-import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One call's use of a lease that nested calls may share. The call must end its use
- * exactly once. The lease is released when its last use ends.
- *
- * @param transaction completes with the transaction that keeps the lease, or {@code null}
- * if no transaction keeps it
+ * exactly once. The lease is released when its last use ends. A transaction that keeps
+ * the lease has a use of its own.
  */
-record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction, CallObservation observation) {
+record LeaseUse(SharedLease shared, CallObservation observation) {
+
+	/**
+	 * Returns the use of a call that has just joined a lease, or leaves it after an
+	 * error.
+	 */
+	static LeaseUse ofJoined(SharedLease shared) {
+		try {
+			return new LeaseUse(shared, CallObservation.NONE);
+		}
+		catch (Error ex) {
+			shared.leave();
+			throw ex;
+		}
+	}
+
+	/**
+	 * Ends a call that has failed between the grant of its lease and the start of its
+	 * use.
+	 * @param shared what the call has to leave, or {@code null} if it has only the lease
+	 */
+	static void abort(Lease lease, @Nullable SharedLease shared, CallObservation observation, Throwable failure) {
+		tell(lease, failure);
+		try {
+			observation.failed(failure);
+		}
+		finally {
+			try {
+				if (shared != null) {
+					CompletionStage<Void> unused = shared.leave();
+				}
+				else {
+					EngineLease.discard(lease);
+				}
+			}
+			catch (RuntimeException ex) {
+				failure.addSuppressed(ex);
+			}
+			finally {
+				observation.stop();
+			}
+		}
+	}
 
 	/**
 	 * Returns a use of the placeholder lease, for a call that runs although its lease was
@@ -26,7 +65,7 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 	 */
 	static LeaseUse withoutLease() {
 		Lease unlocked = LeaseScope.unlocked();
-		return new LeaseUse(new SharedLease(unlocked, unlocked), null, CallObservation.NONE);
+		return new LeaseUse(new SharedLease(unlocked, unlocked), CallObservation.NONE);
 	}
 
 	Lease lease() {
@@ -38,7 +77,7 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 	 * {@code lock.confirm-release} or after a scheduled run.
 	 */
 	void end() {
-		Waits.join(endAsync());
+		EngineLease.awaitRelease(lease(), endAsync());
 	}
 
 	/**
@@ -46,8 +85,8 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 	 * use ends.
 	 */
 	void failed(Throwable failure) {
+		tell(lease(), failure);
 		this.observation.failed(failure);
-		tell(failure);
 	}
 
 	/**
@@ -55,11 +94,11 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 	 * before the use ends.
 	 */
 	void cancelled() {
-		tell(new CancellationException());
+		tell(lease(), new CancellationException());
 	}
 
-	private void tell(Throwable failure) {
-		if (lease() instanceof ForwardingLease forwarding) {
+	private static void tell(Lease lease, Throwable failure) {
+		if (lease instanceof ForwardingLease forwarding) {
 			forwarding.failed(failure);
 		}
 	}
@@ -83,23 +122,18 @@ record LeaseUse(SharedLease shared, @Nullable CompletionStage<Void> transaction,
 	}
 
 	/**
-	 * Ends the use without blocking. If a transaction keeps the lease, the lease is left
-	 * only when that transaction is complete.
+	 * Ends the use without blocking.
 	 * @return a stage that completes when the call may return to its caller
 	 */
 	CompletionStage<Void> endAsync() {
-		if (this.transaction != null) {
-			this.observation.stop();
-			this.transaction.thenRun(this.shared::leave);
-			return CompletableFuture.completedFuture(null);
-		}
+
 		if (this.observation == CallObservation.NONE) {
 			return this.shared.leave();
 		}
 		try {
 			return this.shared.leave().whenComplete((done, failure) -> this.observation.stop());
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | Error ex) {
 			this.observation.stop();
 			throw ex;
 		}

@@ -46,19 +46,25 @@ final class LeasedStage extends CompletableFuture<@Nullable Object> {
 			lease.ensureHeld();
 			return null;
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | Error ex) {
 			return ex;
 		}
 	}
 
 	private void release(LeaseUse use, @Nullable Object value, @Nullable Throwable failure) {
 		try {
-			if (failure != null) {
-				use.failed(failure);
+			CompletionStage<Void> ended;
+			try {
+				if (failure != null) {
+					use.failed(failure);
+				}
 			}
-			use.endAsync().whenComplete((done, problem) -> complete(value, failure, problem));
+			finally {
+				ended = use.endAsync();
+			}
+			ended.whenComplete((done, problem) -> complete(value, failure, problem));
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | Error ex) {
 			complete(value, failure, ex);
 		}
 	}

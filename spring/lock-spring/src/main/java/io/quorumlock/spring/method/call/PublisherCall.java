@@ -97,7 +97,14 @@ final class PublisherCall {
 				: new PublisherWork(this.template, this.adapter, context);
 		ReentrantJoin reentry = this.source.reenter(work.held());
 		if (reentry.isComplete()) {
-			return work.deliver(leased(work, new LeaseUse(reentry.lease(), null, CallObservation.NONE)));
+			LeaseUse use = LeaseUse.ofJoined(reentry.lease());
+			try {
+				return work.deliver(leased(work, use));
+			}
+			catch (Error ex) {
+				use.endAsync();
+				throw ex;
+			}
 		}
 		try {
 			return work.deliver(acquire(work, reentry, context));
@@ -112,8 +119,7 @@ final class PublisherCall {
 		Observation parent = context.getOrDefault(ObservationThreadLocalAccessor.KEY, null);
 		CallObservation observation = this.observations.start(this.source::observation, parent);
 		return Mono.fromFuture(() -> this.source.remainder(reentry).acquireAsync().toCompletableFuture())
-			.doOnNext((lease) -> this.transaction.acquiredReactively(this.call, lease,
-					(key) -> context.getOrDefault(key, null)))
+
 			.doOnError((refusal) -> {
 				reentry.abandon();
 				observation.refused(refusal);
@@ -122,7 +128,7 @@ final class PublisherCall {
 				reentry.abandon();
 				observation.refused(new CancellationException());
 			})
-			.<Publisher<Object>>map((lease) -> acquired(work, reentry, lease, observation))
+			.<Publisher<Object>>map((lease) -> acquired(work, reentry, lease, observation, context))
 			.onErrorResume(this.source.refusalType(), (refusal) -> Mono.just(withoutLease(work, refusal)))
 			.switchIfEmpty(Mono.fromSupplier(() -> skipped(work, observation)))
 			.doOnDiscard(Lease.class, Lease::release)
@@ -130,9 +136,22 @@ final class PublisherCall {
 	}
 
 	private Publisher<Object> acquired(PublisherWork work, ReentrantJoin reentry, Lease lease,
-			CallObservation observation) {
-		observation.acquired(lease);
-		return leased(work, new LeaseUse(reentry.with(this.source.share(lease)), null, observation));
+			CallObservation observation, ContextView context) {
+		SharedLease shared = null;
+		try {
+			this.transaction.acquiredReactively(this.call, lease, (key) -> context.getOrDefault(key, null));
+			observation.acquired(lease);
+			shared = this.source.share(lease);
+			shared = reentry.with(shared);
+			return leased(work, new LeaseUse(shared, observation));
+		}
+		catch (RuntimeException | Error ex) {
+			// Reactor does not turn an OutOfMemoryError into a signal, so no operator
+			// would clean up
+			reentry.abandon();
+			LeaseUse.abort(lease, shared, observation, ex);
+			throw ex;
+		}
 	}
 
 	private Publisher<Object> skipped(PublisherWork work, CallObservation observation) {

@@ -1,0 +1,59 @@
+package io.quorumlock.spring.autoconfigure;
+
+import java.util.Objects;
+import java.util.concurrent.Executor;
+
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.time.EngineBreakdown;
+import io.quorumlock.time.MemoryRetry;
+
+import org.springframework.boot.availability.AvailabilityChangeEvent;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+
+/**
+ * Publishes {@link LivenessState#BROKEN} when an error has stopped the lock engine, so
+ * that the platform restarts the instance.
+ */
+final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEvent<LivenessState>> {
+
+	private final ConfigurableApplicationContext context;
+
+	private final EngineBreakdown breakdown;
+
+	private final Runnable publish = this::publish;
+
+	private BrokenLiveness(ConfigurableApplicationContext context, EngineBreakdown breakdown) {
+		this.context = context;
+		this.breakdown = breakdown;
+	}
+
+	/** Watches a lock manager. The listeners of the event run on the given executor. */
+	static void watch(QuorumLockManager manager, ConfigurableApplicationContext context, Executor callbacks) {
+		BrokenLiveness liveness = new BrokenLiveness(context, QuorumLockManager.internalsOf(manager).breakdown());
+		liveness.breakdown.onBreakdown(() -> callbacks.execute(() -> {
+			MemoryRetry.run(() -> context.addApplicationListener(liveness));
+			MemoryRetry.run(liveness.publish);
+		}));
+	}
+
+	/**
+	 * Spring Boot publishes {@code CORRECT} at the end of the start, even after a
+	 * breakdown.
+	 */
+	@Override
+	public void onApplicationEvent(AvailabilityChangeEvent<LivenessState> event) {
+		if (event.getState() == LivenessState.CORRECT) {
+			publish();
+		}
+	}
+
+	private void publish() {
+		if (!this.context.isClosed()) {
+			AvailabilityChangeEvent.publish(this.context, Objects.requireNonNull(this.breakdown.cause()),
+					LivenessState.BROKEN);
+		}
+	}
+
+}
