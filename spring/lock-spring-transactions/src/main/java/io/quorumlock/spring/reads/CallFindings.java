@@ -35,6 +35,11 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	/** The checks that only warn, and that also apply if the call does not write. */
 	private final List<Runnable> readChecks = new ArrayList<>(0);
 
+	/** Whether the call has joined a transaction, whose commit is then its only one. */
+	private boolean joined;
+
+	private @Nullable ChangeWatches watches;
+
 	private boolean hadTransaction;
 
 	/**
@@ -52,9 +57,10 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	private boolean postponed;
 
 	/**
-	 * The items that each refresh has left out, and whether they can fail the call.
+	 * The items that each refresh has left out, and whether they can fail the call. The
+	 * map is replaced instead of edited, because other calls may share it.
 	 */
-	private final Map<Object, Boolean> waiting = new HashMap<>(0);
+	private Map<?, Boolean> waiting = Map.of();
 
 	/** Whether a writing transaction has committed while items were waiting. */
 	private boolean committed;
@@ -104,6 +110,12 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 		}
 	}
 
+	/** Runs the refresh of a call that joins the running transaction. */
+	void refreshJoined(Runnable work) {
+		this.joined = true;
+		refresh(work);
+	}
+
 	/** Runs a refresh in a transaction that the call has begun, unless none is needed. */
 	void refreshInTransaction(boolean readOnly, Runnable work) {
 		if (!this.refreshed || !this.waiting.isEmpty() || !(this.fenced || readOnly)) {
@@ -146,21 +158,31 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	}
 
 	@Override
-	public void outdatedIf(BooleanSupplier condition, String reason, String remedy) {
-		addWarning(this.checks, condition, reason, remedy);
+	public void outdatedIfChanged(SessionCache.Watch watch, String reason, String remedy) {
+		if (isFirstRefresh()) {
+			watches().add(message(reason, remedy), watch);
+		}
+	}
+
+	private ChangeWatches watches() {
+		if (this.watches == null && this.joined && TransactionSynchronizationManager.isSynchronizationActive()) {
+			this.watches = ChangeWatches.ofTransaction(this.warnOnce);
+		}
+		else if (this.watches == null) {
+			ChangeWatches own = new ChangeWatches(this.warnOnce);
+			this.checks.add(() -> own.beforeCommit(false));
+			this.watches = own;
+		}
+		return this.watches;
 	}
 
 	@Override
 	public void outdatedIfRead(BooleanSupplier condition, String reason, String remedy) {
-		addWarning(this.readChecks, condition, reason, remedy);
-	}
-
-	private void addWarning(List<Runnable> target, BooleanSupplier condition, String reason, String remedy) {
 		if (isFirstRefresh()) {
 			// The commit may come after a block has returned, whose place is then
 			// unknown
 			String unused = this.name.get();
-			target.add(() -> {
+			this.readChecks.add(() -> {
 				if (condition.getAsBoolean()) {
 					warnOfOutdatedData(reason, remedy);
 				}
@@ -174,9 +196,13 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	}
 
 	private void warnOfOutdatedData(String reason, String remedy) {
-		String message = this.name.get() + " may work on data that was read before its lock, and lose updates, because "
-				+ reason + ". " + remedy + ". You can ignore this warning if the locked code uses none of that data";
+		String message = message(reason, remedy);
 		this.warnOnce.about(message).log(message);
+	}
+
+	private String message(String reason, String remedy) {
+		return this.name.get() + " may work on data that was read before its lock, and lose updates, because " + reason
+				+ ". " + remedy + ". You can ignore this warning if the locked code uses none of that data";
 	}
 
 	@Override
@@ -196,11 +222,16 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	public void postponeSome(Collection<?> all, Map<?, Boolean> skipped) {
 		this.catchingUp = false;
 		withOuterCalls().forEach((each) -> {
-			if (!each.waiting.isEmpty()) {
-				all.stream().filter((item) -> !skipped.containsKey(item)).forEach(each.waiting::remove);
+			Map<?, Boolean> added = (!each.refreshed && (each == this || each.late)) ? skipped : Map.of();
+			if (each.waiting.isEmpty()) {
+				each.waiting = added;
+				return;
 			}
-			if (!each.refreshed && (each == this || each.late)) {
-				each.waiting.putAll(skipped);
+			Map<Object, Boolean> next = new HashMap<>(each.waiting);
+			all.stream().filter((item) -> !skipped.containsKey(item)).forEach(next::remove);
+			next.putAll(added);
+			if (!next.equals(each.waiting)) {
+				each.waiting = next;
 			}
 		});
 	}
@@ -224,7 +255,7 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 	public boolean refuseIfLate(Object item, String reason, String remedy, Function<String, RuntimeException> failure) {
 		List<CallFindings> outdated = withOuterCalls().filter((each) -> each.late || each.isPostponed(item)).toList();
 		for (CallFindings each : outdated) {
-			if (each.committed || !each.waiting.getOrDefault(item, true)) {
+			if (each.committed || Boolean.FALSE.equals(each.waiting.get(item))) {
 				each.warnOfOutdatedData(reason, remedy);
 			}
 			else {
@@ -246,7 +277,7 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 
 	void checkAtCommit() {
 		withOuterCalls().forEach((each) -> each.hadTransaction = true);
-		if (!this.checks.isEmpty() || refusal() != null
+		if (!this.checks.isEmpty() || this.watches != null || refusal() != null
 				|| withOuterCalls().anyMatch((each) -> !each.waiting.isEmpty())) {
 			TransactionSynchronizationManager.registerSynchronization(this);
 			resume();
@@ -281,6 +312,7 @@ final class CallFindings implements SessionCache.Findings, TransactionSynchroniz
 		catch (RuntimeException ex) {
 			// The method may read the data again, and retry in another transaction
 			this.checks.clear();
+			this.watches = null;
 			throw ex;
 		}
 	}

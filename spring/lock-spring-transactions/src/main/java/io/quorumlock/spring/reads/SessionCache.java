@@ -43,6 +43,17 @@ public interface SessionCache {
 		return null;
 	}
 
+	/**
+	 * Watches an item of a cache, such as an entity, from now on.
+	 *
+	 * @param item the item, which is compared by its identity
+	 * @param changed tells whether the item differs from its present state
+	 * @param cached tells whether the cache still has the item
+	 */
+	record Watch(Object item, BooleanSupplier changed, BooleanSupplier cached) {
+
+	}
+
 	/** Receives what a refresh has changed, and what it could not settle. */
 	interface Findings {
 
@@ -75,7 +86,8 @@ public interface SessionCache {
 		 * Leaves some items of a cache to the later transactions of the call.
 		 * @param all the items that were due
 		 * @param skipped those of them that have not been refreshed, each with whether a
-		 * change that is found later may {@linkplain #refuseIfLate fail the call}
+		 * change that is found later may {@linkplain #refuseIfLate fail the call}. The
+		 * call keeps this map, so it must never change
 		 */
 		void postponeSome(Collection<?> all, Map<?, Boolean> skipped);
 
@@ -106,15 +118,16 @@ public interface SessionCache {
 		boolean refuseIfLate(Object item, String reason, String remedy, Function<String, RuntimeException> failure);
 
 		/**
-		 * Reports that the cache was outdated if a condition holds when the locked call
+		 * Reports that the cache was outdated if an item has changed when the locked call
 		 * commits.
 		 * @see #outdated
 		 */
-		void outdatedIf(BooleanSupplier condition, String reason, String remedy);
+		void outdatedIfChanged(Watch watch, String reason, String remedy);
 
 		/**
-		 * Does the same, but also tests the condition after a read-only transaction, and
-		 * at the end of a call without any transaction.
+		 * Reports that the cache was outdated if a condition holds at any commit of the
+		 * locked call, even a read-only one, or at the end of a call without any
+		 * transaction.
 		 */
 		void outdatedIfRead(BooleanSupplier condition, String reason, String remedy);
 

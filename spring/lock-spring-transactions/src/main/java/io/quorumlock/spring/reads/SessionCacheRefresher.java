@@ -188,7 +188,7 @@ public final class SessionCacheRefresher {
 				}
 			});
 		}
-		call.refresh(() -> refreshCaches(call));
+		call.refreshJoined(() -> refreshCaches(call));
 		call.checkAtCommit();
 	}
 

@@ -203,7 +203,7 @@ record CollectionQuery(RefreshContext refresh, CollectionPersister role, Hiberna
 	private void warnOfChange(LoadedCollection collection) {
 		CollectionElements elements = collection.elements();
 		List<Element> before = elements.current();
-		this.refresh.outdatedIf(() -> elements.isEditedSince(before),
+		this.refresh.outdatedIfChanged(elements.collection(), () -> elements.isEditedSince(before),
 				"it changes " + this.role.getRole() + ", which could not be compared with its rows, for example "
 						+ "because more than " + HibernateContext.LIMIT + " of them are loaded");
 	}

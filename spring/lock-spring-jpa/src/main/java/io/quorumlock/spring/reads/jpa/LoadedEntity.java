@@ -423,7 +423,7 @@ final class LoadedEntity {
 	/** Warns if the locked call changes this entity, which could not be compared. */
 	void warnOfChange(String reason) {
 		BooleanSupplier changed = this.refresh.watch(this.entity, this.type);
-		this.refresh.outdatedIf(changed, reason);
+		this.refresh.outdatedIfChanged(this.entity, changed, reason);
 	}
 
 }

@@ -1,5 +1,7 @@
 package io.quorumlock.spring.reads.jpa;
 
+import java.util.function.BooleanSupplier;
+
 import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import org.hibernate.SessionEventListener;
 import org.hibernate.engine.spi.SessionImplementor;
@@ -41,6 +43,17 @@ final class PartialRefreshGuard implements SessionEventListener, TransactionSync
 			this.listens = true;
 		}
 		this.changed = true;
+	}
+
+	/** Tests a condition that a refresh has left for later. */
+	boolean holds(BooleanSupplier condition) {
+		try {
+			return condition.getAsBoolean();
+		}
+		catch (LinkageError ex) {
+			fail(ex);
+			return false;
+		}
 	}
 
 	/** Ends the refresh, and throws if it has changed anything. */

@@ -37,8 +37,18 @@ final class PostponedEntities {
 
 	private boolean triedAgain;
 
+	private SkippedEntities.@Nullable Snapshot last;
+
 	PostponedEntities(SessionImplementor session) {
 		this.session = session;
+	}
+
+	/** Returns the snapshot of an earlier refresh instead, if both are alike. */
+	SkippedEntities.Snapshot share(SkippedEntities.Snapshot next) {
+		if (this.last == null || !this.last.takeOver(next)) {
+			this.last = next;
+		}
+		return this.last;
 	}
 
 	/** Notes the entities that a refresh has skipped. */

@@ -17,6 +17,7 @@ import io.quorumlock.spring.reads.jpa.SessionHistory.Part;
 import jakarta.persistence.OptimisticLockException;
 import org.hibernate.LockMode;
 import org.hibernate.SessionEventListener;
+import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
 import org.hibernate.engine.spi.PersistenceContext;
@@ -114,20 +115,22 @@ record RefreshContext(SessionImplementor session, SessionHistory history, Factor
 		this.findings.outdated(reason, PersistenceContexts.READ_UNDER_LOCK);
 	}
 
-	/** Reports that the session was outdated if a condition holds at the commit. */
-	void outdatedIf(BooleanSupplier condition, String reason) {
-		this.findings.outdatedIf(() -> holds(condition), reason, PersistenceContexts.READ_UNDER_LOCK);
+	/**
+	 * Reports that the session was outdated if an entity or a collection has changed at
+	 * the commit. The condition is kept until then, so it must not refer to this refresh.
+	 */
+	void outdatedIfChanged(Object item, BooleanSupplier changed, String reason) {
+		PartialRefreshGuard failures = this.guard;
+		PersistenceContext context = context();
+		BooleanSupplier cached = () -> (item instanceof PersistentCollection<?> collection)
+				? context.getCollectionEntry(collection) != null : context.getEntry(item) != null;
+		this.findings.outdatedIfChanged(new SessionCache.Watch(item, () -> failures.holds(changed), cached), reason,
+				PersistenceContexts.READ_UNDER_LOCK);
 	}
 
 	/** Tests a condition that the refresh has left for later. */
 	boolean holds(BooleanSupplier condition) {
-		try {
-			return condition.getAsBoolean();
-		}
-		catch (LinkageError ex) {
-			this.guard.fail(ex);
-			return false;
-		}
+		return this.guard.holds(condition);
 	}
 
 	/**
@@ -171,8 +174,9 @@ record RefreshContext(SessionImplementor session, SessionHistory history, Factor
 		}
 		Object copy = type.deepCopy(before, this.session.getFactory());
 		// A value that does not even equal its copy cannot be watched
-		boolean comparable = values(false).isUnchanged(type, copy, before);
-		return () -> comparable && !values(false).isUnchanged(type, copy, current.get());
+		StoredValueComparator values = values(false);
+		boolean comparable = values.isUnchanged(type, copy, before);
+		return () -> comparable && !values.isUnchanged(type, copy, current.get());
 	}
 
 	/** Refuses a change to a value that its entity no longer refers to. */

@@ -8,6 +8,8 @@ import java.util.function.BooleanSupplier;
 import io.quorumlock.spring.reads.SessionCache;
 import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.EntityKey;
+import org.hibernate.engine.spi.SessionImplementor;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The entities that a refresh leaves alone, because they come from another tenant or are
@@ -33,11 +35,12 @@ final class SkippedEntities {
 			return false;
 		}
 		BooleanSupplier changed = this.refresh.watch(entity, entry.getPersister());
+		SessionImplementor session = this.refresh.session();
 		// Without a transaction, only a router can still lead the method to the entity
-		BooleanSupplier reached = () -> this.refresh.session().isTransactionInProgress() ? !origins.isForeign(entry)
-				: !ReplicaCheck.releasesConnection(this.refresh.session());
+		BooleanSupplier reached = () -> session.isTransactionInProgress() ? !origins.isForeign(entry)
+				: !ReplicaCheck.releasesConnection(session);
 		this.entities.put(entry.getEntityKey(),
-				new Skipped(() -> changed.getAsBoolean() || reached.getAsBoolean(), origins.comesFromOtherName(entry)));
+				new Skipped(entry, changed, reached, origins.comesFromOtherName(entry)));
 		return true;
 	}
 
@@ -51,17 +54,22 @@ final class SkippedEntities {
 	 * @param all the entities that were due, whether they were skipped or not
 	 */
 	void report(List<EntityKey> all) {
-		this.refresh.outOfSight().forEach((key) -> this.entities.put(key, new Skipped(() -> true, false)));
+		this.refresh.outOfSight().forEach((key) -> this.entities.put(key, Skipped.OUT_OF_SIGHT));
 		SessionCache.Findings findings = this.refresh.findings();
-		Map<EntityKey, Boolean> skipped = new HashMap<>();
-		this.entities.forEach((key, each) -> skipped.put(key, each.otherDatabase()));
-		findings.postponeSome(all, skipped);
-		List<EntityKey> postponed = skipped.keySet().stream().filter(findings::isPostponed).toList();
+		SessionHistory history = this.refresh.history();
+		Map<EntityKey, Boolean> mayFail = new HashMap<>();
+		this.entities.forEach((key, each) -> mayFail.put(key, each.otherDatabase()));
+		Snapshot own = new Snapshot(this.entities, mayFail);
+		Snapshot skipped = mayFail.isEmpty() ? own : history.postponed().share(own);
+		findings.postponeSome(all, skipped.mayFail());
+		List<EntityKey> postponed = mayFail.keySet().stream().filter(findings::isPostponed).toList();
 		if (!postponed.isEmpty()) {
-			this.refresh.history().postponed().add(this.refresh, postponed);
+			history.postponed().add(this.refresh, postponed);
 		}
-		for (String name : skipped.keySet().stream().map(EntityKey::getEntityName).distinct().toList()) {
-			findings.outdatedIfRead(() -> this.refresh.holds(() -> mayHaveUsed(name)),
+		// The call keeps its conditions until the commit, but must not keep this refresh
+		PartialRefreshGuard guard = this.refresh.guard();
+		for (String name : mayFail.keySet().stream().map(EntityKey::getEntityName).distinct().toList()) {
+			findings.outdatedIfRead(() -> guard.holds(() -> skipped.mayHaveUsed(findings, history, name)),
 					"a " + name
 							+ " was not refreshed. It comes from another tenant or server than the one that was chosen "
 							+ "when the lock was taken, or row-level security hides its row",
@@ -69,23 +77,58 @@ final class SkippedEntities {
 		}
 	}
 
-	private boolean mayHaveUsed(String name) {
-		this.refresh.history().forgetConnection();
-		return this.entities.entrySet()
-			.stream()
-			.anyMatch((each) -> each.getKey().getEntityName().equals(name)
-					&& this.refresh.findings().isPostponed(each.getKey()) && each.getValue().used().getAsBoolean());
+	/**
+	 * The entities that a refresh has skipped. The calls of a loop usually skip the same
+	 * entities, and then share one snapshot.
+	 *
+	 * @param mayFail whether a late change of each entity fails the call
+	 */
+	record Snapshot(Map<EntityKey, Skipped> entities, Map<EntityKey, Boolean> mayFail) {
+
+		/** Stands for a later snapshot too, if it has the same, unchanged entities. */
+		@SuppressWarnings("ReferenceEquality")
+		boolean takeOver(Snapshot later) {
+			boolean isAlike = this.mayFail.equals(later.mayFail)
+					&& this.entities.entrySet().stream().allMatch((each) -> {
+						Skipped next = later.entities.get(each.getKey());
+						return next != null && next.entry() == each.getValue().entry()
+								&& !each.getValue().changed().getAsBoolean();
+					});
+			if (isAlike) {
+				// The later watches include lazy attributes that were fetched meanwhile
+				this.entities.putAll(later.entities);
+			}
+			return isAlike;
+		}
+
+		private boolean mayHaveUsed(SessionCache.Findings call, SessionHistory history, String name) {
+			history.forgetConnection();
+			return this.entities.entrySet()
+				.stream()
+				.anyMatch((each) -> each.getKey().getEntityName().equals(name) && call.isPostponed(each.getKey())
+						&& each.getValue().mayBeUsed());
+		}
+
 	}
 
 	/**
 	 * An entity that was skipped.
 	 *
-	 * @param used tells whether the call may have used it so far
+	 * @param entry {@code null} if its row is out of sight
+	 * @param changed tells whether it has changed since
+	 * @param reached tells whether the call may have gone to its tenant
 	 * @param otherDatabase whether it comes from a database with another name. A method
 	 * goes there by its own choice, and fails if it finds the entity outdated. A schema
 	 * or a policy is often chosen by each transaction, which the method cannot avoid
 	 */
-	private record Skipped(BooleanSupplier used, boolean otherDatabase) {
+	private record Skipped(@Nullable EntityEntry entry, BooleanSupplier changed, BooleanSupplier reached,
+			boolean otherDatabase) {
+
+		static final Skipped OUT_OF_SIGHT = new Skipped(null, () -> false, () -> true, false);
+
+		boolean mayBeUsed() {
+			return this.changed.getAsBoolean() || this.reached.getAsBoolean();
+		}
 
 	}
 
