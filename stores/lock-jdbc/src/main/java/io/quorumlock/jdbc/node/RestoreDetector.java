@@ -1,14 +1,13 @@
 package io.quorumlock.jdbc.node;
 
 import java.sql.Connection;
-import java.sql.PreparedStatement;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.PrimaryKeyCheck;
+import io.quorumlock.jdbc.store.RestoreSigns;
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Incarnation;
@@ -30,30 +29,11 @@ final class RestoreDetector {
 
 	private static final Logger logger = LoggerFactory.getLogger(RestoreDetector.class);
 
-	/** The time that a restore may take between dropping and creating one table. */
-	private static final Duration ONE_TABLE = Duration.ofSeconds(2);
-
 	/** The time between emptying a schema and beginning to restore a dump into it. */
 	private static final Duration NEW_SCHEMA = Duration.ofSeconds(10);
 
-	/** The time that a restore may take to drop and to create all tables of a dump. */
-	private static final Duration ALL_TABLES = Duration.ofMinutes(1);
-
 	/** How long the same keys must have been missing before the repair is logged. */
 	private static final Duration SAME_KEYS = Duration.ofSeconds(5);
-
-	/**
-	 * Every user may see the names of the programs that are connected, but only the same
-	 * role sees whether they are at work. A console that has been idle for a while is no
-	 * restore.
-	 */
-	private static final String SIGNS = """
-			select concat(d.oid, ' ', (select n.oid from pg_namespace n where n.nspname = ?)),
-				exists (select 1 from pg_stat_activity a
-					where a.datid = d.oid and a.application_name in ('psql', 'pg_restore')
-						and coalesce(a.state = 'active' or a.state_change > clock_timestamp() - interval '5 s', ?))
-			from pg_database d where d.datname = current_database()
-			""";
 
 	private final String prefix;
 
@@ -136,15 +116,15 @@ final class RestoreDetector {
 			if (TableSetup.ESSENTIAL.stream().noneMatch((table) -> dropped.contains(this.prefix + table))) {
 				return Duration.ZERO;
 			}
-			Signs signs = signs(connection);
+			RestoreSigns signs = signs(connection);
 			if (signs.hasRestoringClient()) {
-				return ALL_TABLES;
+				return RestoreSigns.ALL_TABLES;
 			}
 			if (this.hasRestartGuard && !signs.ids().equals(this.usedIds)) {
 				return NEW_SCHEMA;
 			}
 		}
-		return (dialect != Dialect.H2 && dropped.size() < this.usedTables.size()) ? ONE_TABLE : Duration.ZERO;
+		return (dialect != Dialect.H2 && dropped.size() < this.usedTables.size()) ? RestoreSigns.ONE_TABLE : Duration.ZERO;
 	}
 
 	/** Remembers the tables of a connection that works. */
@@ -167,17 +147,13 @@ final class RestoreDetector {
 		}
 	}
 
-	private Signs signs(Connection connection) throws SQLException {
-		try (PreparedStatement statement = connection.prepareStatement(SIGNS)) {
-			statement.setString(1, this.usedSchema);
-			statement.setBoolean(2, this.hasRestartGuard);
-			try (ResultSet row = statement.executeQuery()) {
-				return row.next() ? new Signs(row.getString(1), row.getBoolean(2)) : Signs.NONE;
-			}
+	private RestoreSigns signs(Connection connection) throws SQLException {
+		try {
+			return RestoreSigns.of(connection, this.usedSchema, this.hasRestartGuard);
 		}
 		catch (SQLException ex) {
 			if (DatabaseFailure.isForbidden(ex)) {
-				return Signs.NONE;
+				return RestoreSigns.NONE;
 			}
 			throw ex;
 		}
@@ -200,19 +176,6 @@ final class RestoreDetector {
 						+ "Otherwise, run these statements as the owner of the tables. They remove the rows that exist "
 						+ "twice, and no restart is needed:\n{}", repair);
 		}
-	}
-
-	/**
-	 * What PostgreSQL shows of a restore.
-	 *
-	 * @param ids the ids of the database and the schema, which change if they are created
-	 * again
-	 * @param hasRestoringClient whether a program that restores dumps may be at work
-	 */
-	private record Signs(String ids, boolean hasRestoringClient) {
-
-		static final Signs NONE = new Signs("", false);
-
 	}
 
 }
