@@ -11,6 +11,7 @@ import io.quorumlock.spring.actuate.health.LockHealthIndicator;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
+import io.quorumlock.spring.transaction.TransactionFence;
 
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -43,6 +44,8 @@ public final class LockHealthContributorAutoConfiguration {
 					() -> ConnectedNodesFinder.find(beans).map(ConnectedNodes::conflict).orElse(null),
 					ConnectedNodesFinder.agreement(beans));
 			return () -> indicator.call()
+				.withFenceProblems((beans.getSingleton("lockTransactionFence") instanceof TransactionFence fence)
+						? fence.problems() : List.of())
 				.withWaits((beans.getSingleton(JobCoordinator.BEAN_NAME) instanceof JobCoordinator jobs)
 						? jobs.describeLongWaits() : List.of());
 		});

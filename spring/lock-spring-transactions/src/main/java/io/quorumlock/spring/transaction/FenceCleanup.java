@@ -55,6 +55,11 @@ public final class FenceCleanup {
 		return this.scheduler != null;
 	}
 
+	/** Returns the scheduler, or {@code null} unless the cleanup is running. */
+	@Nullable Scheduler scheduler() {
+		return this.scheduler;
+	}
+
 	/** Cleans the shared table of a database even if no transaction uses it. */
 	void add(DataSource bean) {
 		of(bean).wake();

@@ -9,14 +9,17 @@ import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.fence.FenceSetupCommits;
 import io.quorumlock.jdbc.fence.FenceSetupCommits.Work;
+import io.quorumlock.jdbc.fence.FenceSweep;
 import io.quorumlock.jdbc.fence.FenceTables;
 import io.quorumlock.jdbc.fence.PortableFence;
+import io.quorumlock.jdbc.fence.SharedFenceTable;
 import io.quorumlock.jdbc.fence.UnreachableFenceException;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +27,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 
 /**
  * Knows which databases are fenced, and looks after their fence tables: it creates them,
- * remembers where they are, and has the {@link FenceCleanup} remove their old rows. By
- * default, only the {@code DataSource} of the locks is fenced, which
- * {@link DataSourceIdentity} recognizes behind proxies. Thread-safe.
+ * remembers where they are, has the {@link FenceCleanup} remove their old rows, and
+ * starts a {@link FenceTableRepair} if one may have been dropped. By default, only the
+ * {@code DataSource} of the locks is fenced, which {@link DataSourceIdentity} recognizes
+ * behind proxies. Thread-safe.
  */
 final class FencedDatabases {
 
@@ -45,6 +50,10 @@ final class FencedDatabases {
 	private final @Nullable DataSource only;
 
 	private final FenceCleanup cleanup;
+
+	private final Ticker ticker;
+
+	private final Map<DataSource, FenceTableRepair> repairs = new ConcurrentHashMap<>();
 
 	private final UnfencedTransactionWarnings unfenced;
 
@@ -72,6 +81,7 @@ final class FencedDatabases {
 		this.fence = fence;
 		this.only = only;
 		this.locks = locks;
+		this.ticker = ticker;
 		this.unfenced = unfenced;
 		this.cleanup = new FenceCleanup(fence, ticker, this::sharedSchema);
 		if (only != null) {
@@ -139,6 +149,30 @@ final class FencedDatabases {
 			failure.addSuppressed(ex);
 		}
 		return false;
+	}
+
+	/**
+	 * Starts a repair if a transaction has failed for want of a table that has existed.
+	 */
+	void noteFailure(DataSource bean, SQLException failure) {
+		DataSource target = DataSourceIdentity.target(bean);
+		// A repair on the only connection would commit a transaction of the application
+		if (FenceSweep.isUnreachable(failure) && (isOfLocks(bean) || this.prepared.contains(target))
+				&& !(target instanceof SingleConnectionDataSource)) {
+			this.repairs
+				.computeIfAbsent(bean,
+						(key) -> new FenceTableRepair(key, new RepairTarget(key), this.ticker, this.cleanup::scheduler))
+				.wake();
+		}
+	}
+
+	private boolean isOfLocks(DataSource bean) {
+		return this.only != null || this.locks.schemaIn(bean) != null;
+	}
+
+	/** Describes each table that is known to be missing. */
+	List<String> problems() {
+		return this.repairs.values().stream().flatMap((each) -> Stream.ofNullable(each.problem())).toList();
 	}
 
 	/** Creates the table at startup, and remembers its schema for all tenants. */
@@ -226,6 +260,34 @@ final class FencedDatabases {
 			}
 			this.prepared.add(target);
 		}
+	}
+
+	/** The table that a bean has had at startup. */
+	private final class RepairTarget implements FenceTableRepair.Target {
+
+		private final DataSource bean;
+
+		RepairTarget(DataSource bean) {
+			this.bean = bean;
+		}
+
+		@Override
+		public String name() {
+			return FencedDatabases.this.fence.describeTable(sharedSchema(this.bean));
+		}
+
+		@Override
+		public SharedFenceTable on(Connection connection) throws SQLException {
+			return new SharedFenceTable(FencedDatabases.this.fence, connection, sharedSchema(this.bean),
+					isOfLocks(this.bean));
+		}
+
+		@Override
+		public void isBack() {
+			// Otherwise each transaction would look its tables up from now on
+			FencedDatabases.this.tables.remove(this.bean);
+		}
+
 	}
 
 }

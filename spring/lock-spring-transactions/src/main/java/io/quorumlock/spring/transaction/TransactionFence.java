@@ -69,8 +69,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * use another {@code DataSource}.
  * <p>
  * The statements run on the thread and the connection of the transaction itself, because
- * its row locks must end exactly when it does. Only the {@link FenceCleanup} and the
- * warning about a blocked transaction use another thread and connection. Thread-safe.
+ * its row locks must end exactly when it does. Only the {@link FenceCleanup}, the
+ * {@link FenceTableRepair} and the warning about a blocked transaction use another thread
+ * and connection. Thread-safe.
  */
 public final class TransactionFence {
 
@@ -155,6 +156,14 @@ public final class TransactionFence {
 	 */
 	public void cleanAfterStart(DataSource dataSource) {
 		this.databases.cleanAfterStart(dataSource);
+	}
+
+	/**
+	 * Describes each fence table that has been dropped and is not back yet. This sends no
+	 * statement.
+	 */
+	public List<String> problems() {
+		return this.databases.problems();
 	}
 
 	/**
@@ -340,6 +349,7 @@ public final class TransactionFence {
 			RuntimeException reason = FenceBlockerFinder.isTimeout(ex) ? wait.giveUp(current, ex)
 					: translate(current, ex);
 			transaction.failed(ex, reason);
+			this.databases.noteFailure(transaction.bean(), ex);
 			throw reason;
 		}
 		catch (LeaseLostException ex) {

@@ -72,6 +72,11 @@ public final class PortableFence {
 		return known;
 	}
 
+	/** Returns whether the settings allow tables to be created in a database. */
+	boolean mayCreateTable(Connection connection) {
+		return this.mayCreateTable.test(connection);
+	}
+
 	/** Returns whether the driver is known to be unable to end a wait for a row. */
 	public static boolean ignoresWaitTime(Connection connection) throws SQLException {
 		return PortableVendor.of(connection).waitLimit() == PortableVendor.WaitLimit.SERVER;
@@ -92,7 +97,7 @@ public final class PortableFence {
 			if (table.exists()) {
 				throw new ForeignTableException(table.name(), missing);
 			}
-			if (!this.mayCreateTable.test(connection)) {
+			if (!mayCreateTable(connection)) {
 				throw missing;
 			}
 			try {

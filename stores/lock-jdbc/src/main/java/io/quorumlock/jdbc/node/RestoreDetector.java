@@ -124,7 +124,8 @@ final class RestoreDetector {
 				return NEW_SCHEMA;
 			}
 		}
-		return (dialect != Dialect.H2 && dropped.size() < this.usedTables.size()) ? RestoreSigns.ONE_TABLE : Duration.ZERO;
+		return (dialect != Dialect.H2 && dropped.size() < this.usedTables.size()) ? RestoreSigns.ONE_TABLE
+				: Duration.ZERO;
 	}
 
 	/** Remembers the tables of a connection that works. */
@@ -138,6 +139,11 @@ final class RestoreDetector {
 		this.usedSchema = schema;
 		this.usedIds = (dialect == Dialect.POSTGRESQL) ? signs(connection).ids() : "";
 		this.missingSince = null;
+	}
+
+	/** Returns whether the last working connection had a table, named with its prefix. */
+	boolean hasUsed(String table) {
+		return this.usedTables.contains(table);
 	}
 
 	/** Notes the incarnation that a working connection has read. */

@@ -236,7 +236,11 @@ final class TableSetup {
 	/** Returns where the tables are, and logs those that this connection has created. */
 	TableLocation finish() throws SQLException {
 		TableLocation location = TableLocation.of(this.connection, this.dialect, this.settings.tablePrefix());
-		if (!this.created.isEmpty()) {
+		String fence = this.settings.tablePrefix() + "fence";
+		if (this.created.equals(List.of(fence)) && this.restoreDetector.hasUsed(fence)) {
+			logger.warn(Schema.FENCE_CREATED_AGAIN, fence);
+		}
+		else if (!this.created.isEmpty()) {
 			logger.info("Created {} {} for locks in {}", (this.created.size() > 1) ? "the tables" : "the table",
 					String.join(", ", this.created), location.describe());
 		}

@@ -32,6 +32,12 @@ public final class Schema {
 	 */
 	public static final String VALUES_FILE = "schema-0.5-postgresql.sql";
 
+	/** The warning after a dropped fence table, with a placeholder for its name. */
+	public static final String FENCE_CREATED_AGAIN = "The fence table {} has been dropped, and the library has created "
+			+ "it again. Its tokens are lost, so a former holder of a lock can commit until the present holder begins "
+			+ "its next transaction. Find out what has dropped the table, and exclude the table from that migration "
+			+ "or cleanup";
+
 	/** The SQL states for a table that does not exist. */
 	private static final Set<String> MISSING = Set.of("42P01", "42S02", "42S03", "42S04");
 

@@ -16,6 +16,17 @@ public record HealthReport(Status status, Map<String, Object> details) {
 		return waits.isEmpty() ? this : new HealthReport(this.status, all);
 	}
 
+	/**
+	 * Returns this report as {@code OUT_OF_SERVICE} with the detail {@code fence}, unless
+	 * there is no problem with a fence table.
+	 */
+	public HealthReport withFenceProblems(List<String> problems) {
+		Map<String, Object> all = new LinkedHashMap<>(this.details);
+		all.put("fence", problems);
+		return problems.isEmpty() ? this
+				: new HealthReport((this.status == Status.UP) ? Status.OUT_OF_SERVICE : this.status, all);
+	}
+
 	/** The health statuses of Spring Boot that the checks use. */
 	public enum Status {
 
