@@ -35,9 +35,8 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  * <p>
  * Independently of that state, a campaign is first {@code started}, then {@code quiesced}
- * (no new term, no new work), then {@code stopping} (the lease may be released), and
- * finally {@code ended}. These flags are never reset. Pauses, in contrast, can be
- * resumed.
+ * (no new term, no new work), then {@code stopping} (the drain timeout runs), and finally
+ * {@code ended}. These flags are never reset. Pauses, in contrast, can be resumed.
  * <p>
  * There is at most one term at a time. The next attempt starts only after the listeners
  * have handled the end of the previous term, so granted and revoked events strictly
@@ -46,8 +45,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * All state changes on the engine's thread, which is why there are no locks. The methods
  * {@code start}, {@code prepareStepDown}, {@code quiesce}, {@code quiesceAfter},
- * {@code stop} and {@code abandon} may be called from any thread, and pass their work to
- * the engine's thread. Any thread may read the volatile fields.
+ * {@code releaseWhenIdle}, {@code stop} and {@code abandon} may be called from any
+ * thread, and pass their work to the engine's thread. Any thread may read the volatile
+ * fields.
  */
 final class Campaign {
 
@@ -216,10 +216,19 @@ final class Campaign {
 
 	/**
 	 * Stops admitting new work and starts no new term. A leader keeps its lease until
-	 * {@link #stop()}.
+	 * {@link #stop()} or {@link #releaseWhenIdle()}.
 	 */
 	void quiesce() {
 		this.context.later(this::close);
+	}
+
+	/** Lets a quiesced leader give up its role as soon as its work is done. */
+	void releaseWhenIdle() {
+		this.context.later(() -> {
+			if (this.term != null) {
+				this.term.releaseWhenIdle();
+			}
+		});
 	}
 
 	/** Starts no new term, and stops admitting new work once all roles are prepared. */

@@ -105,6 +105,20 @@ public final class QuorumLeaderElection implements LeaderElection, AutoCloseable
 	}
 
 	/**
+	 * Does what {@link #quiesce()} does, but releases each role as soon as its work is
+	 * done and its listeners have returned. The drain timeout still begins only with
+	 * {@link #stop()}. If the application has called {@code quiesce()} before, the roles
+	 * are kept as that method promises. Internal: may change in any version.
+	 */
+	public void quiesceAndHandOver() {
+		boolean keepsRoles = this.stopped;
+		quiesce();
+		if (!keepsRoles) {
+			this.campaigns.values().forEach((each) -> each.campaign.releaseWhenIdle());
+		}
+	}
+
+	/**
 	 * Runs the preparations of all roles, which the caller must pause afterwards.
 	 * Internal: may change in any version.
 	 * @return a future that completes when the roles may be paused

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param cooldown how long this instance waits before it campaigns again, counted from
  * when the role is free
  * @param drainTimeout how long to wait for work in progress
- * @param waitsForPermission whether the lease is kept until
- * {@link TermLifecycle#allowRelease()} is called, even if no work is running
+ * @param waitsForPermission whether the drain timeout begins only with
+ * {@link TermLifecycle#allowRelease()}. Until then, an idle leader keeps its lease too,
+ * unless {@link TermLifecycle#releaseWhenIdle()} is called
  */
 public record StepDownPlan(RevokeCause cause, @Nullable String successor, Duration cooldown, Duration drainTimeout,
 		boolean waitsForPermission) {
@@ -25,8 +26,8 @@ public record StepDownPlan(RevokeCause cause, @Nullable String successor, Durati
 	}
 
 	/**
-	 * Creates the plan for a shutdown, in which the instance keeps the role until the
-	 * rest of the application has finished its work.
+	 * Creates the plan for a shutdown, in which running work may go on until the rest of
+	 * the application has finished its work.
 	 */
 	public static StepDownPlan shutdown(RoleSettings settings) {
 		return new StepDownPlan(RevokeCause.SHUTDOWN, null, Duration.ZERO, settings.drainTimeout(), true);

@@ -78,6 +78,9 @@ public final class TermLifecycle {
 	/** Whether the term has begun to give up its lease, by release or by expiry. */
 	private boolean released;
 
+	/** Whether a plan that waits for permission needs none once the work is done. */
+	private boolean releasesWhenIdle;
+
 	/** Whether the process is shutting down. */
 	private boolean stopping;
 
@@ -240,8 +243,17 @@ public final class TermLifecycle {
 	}
 
 	/**
-	 * Allows the lease to be released once no work is running. During a shutdown, this is
-	 * called when the process no longer needs the role.
+	 * Lets a shutdown release the lease as soon as the work is done and the listeners
+	 * have returned. The drain timeout still begins only with {@link #allowRelease()}.
+	 */
+	public void releaseWhenIdle() {
+		this.releasesWhenIdle = true;
+		releaseIfDrained();
+	}
+
+	/**
+	 * Allows the lease to be released once no work is running, and begins the drain
+	 * timeout of a shutdown.
 	 */
 	public void allowRelease() {
 		this.stopping = true;
@@ -272,7 +284,8 @@ public final class TermLifecycle {
 
 	private void releaseIfDrained() {
 		StepDownPlan plan = this.plan;
-		if (plan != null && !plan.waitsForPermission() && this.revokingHandled && this.gate.inFlight() == 0) {
+		if (plan != null && (this.releasesWhenIdle || !plan.waitsForPermission()) && this.revokingHandled
+				&& this.gate.inFlight() == 0) {
 			if (this.waitingForWork) {
 				this.waitingForWork = false;
 				this.gate.lease().release();

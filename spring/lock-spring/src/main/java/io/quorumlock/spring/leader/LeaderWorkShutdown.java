@@ -6,8 +6,8 @@ import org.springframework.context.SmartLifecycle;
 
 /**
  * Refuses new work of the leader as soon as the application begins to shut down, so that
- * the work in progress can end while the web server drains. Until then, it has the long
- * waits of the roles reported.
+ * the work in progress can end, and the roles can move, while the web server drains.
+ * Until then, it has the long waits of the roles reported.
  */
 public final class LeaderWorkShutdown implements SmartLifecycle {
 

@@ -11,6 +11,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
+import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 
@@ -28,9 +29,9 @@ import org.springframework.context.event.EventListener;
 
 /**
  * Campaigns for the application's roles, from when the application first accepts traffic
- * until it shuts down. The campaigns end after the web server has drained, because
- * requests may still need the leader, and before the executors and the connections to the
- * store are closed.
+ * until it shuts down. A role is then handed over as soon as its work has ended. The
+ * drain timeout begins after the web server has drained, because that work may be part of
+ * a request, and before the executors and the connections to the store are closed.
  */
 public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAware,
 		ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
@@ -189,12 +190,21 @@ public final class RoleCampaigns implements SmartLifecycle, ApplicationContextAw
 		return this.startup;
 	}
 
-	/** Refuses all further work of a leader, if the application is being closed. */
+	/**
+	 * Refuses all further work of a leader, and hands each role over when its work has
+	 * ended, if the application is being closed.
+	 */
 	synchronized void quiesce() {
 		if (!mayStartAgain()) {
 			this.quiesced = true;
 			this.startup.complete(null);
-			if (!this.borrowed) {
+			if (this.borrowed) {
+				return;
+			}
+			if (this.election instanceof QuorumLeaderElection own) {
+				own.quiesceAndHandOver();
+			}
+			else {
 				this.election.quiesce();
 			}
 		}

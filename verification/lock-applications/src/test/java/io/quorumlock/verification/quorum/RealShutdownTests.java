@@ -3,6 +3,7 @@ package io.quorumlock.verification.quorum;
 import java.net.http.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
@@ -95,6 +96,36 @@ class RealShutdownTests {
 		}
 	}
 
+	@Test
+	void roleMovesWhenItsWorkHasEndedWhileAnUnrelatedRequestGoesOn() throws Exception {
+		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
+			ConfigurableApplicationContext one = start(quorum, "first");
+			Work work = one.getBean(Work.class);
+			work.job.begun.await();
+			CompletableFuture<HttpResponse<String>> ofLeader = Requests.get(one, "/slow");
+			CompletableFuture<HttpResponse<String>> unrelated = Requests.get(one, "/unrelated");
+			work.request.begun.await();
+			work.unrelated.begun.await();
+			ConfigurableApplicationContext two = start(quorum, "second");
+			two.getBean(Work.class).mayEnd();
+			Thread closing = new Thread(one::close);
+			closing.start();
+			Await.until("the gates are closed", () -> !leadership(one).isLeader());
+			work.job.mayEnd.countDown();
+			Await.until("only the request is left", () -> leadership(one).status().inFlight(), (seen) -> seen == 1);
+			assertThat(holderOfTheRole(two)).isEqualTo(instanceId(one));
+			work.request.mayEnd.countDown();
+			assertThat(ofLeader.get().body()).isEqualTo("done");
+			Await.until("the second works", () -> this.log.lines, (seen) -> seen.contains("second job done"));
+			assertThat(one.getBean(WebServerStopped.class).isRunning()).isTrue();
+			work.unrelated.mayEnd.countDown();
+			assertThat(unrelated.get().body()).isEqualTo("done, and then skipped");
+			closing.join();
+			assertThat(this.log.lines).containsOnlyOnce("first leads")
+				.containsSubsequence("first job done", "first request done", "second leads", "first unrelated done");
+		}
+	}
+
 	/** Asks the nodes, which know of a release before any successor does. */
 	private static String holderOfTheRole(ConfigurableApplicationContext application) {
 		return application.getBean(QuorumLockManager.class)
@@ -183,14 +214,18 @@ class RealShutdownTests {
 
 		final Slow job;
 
+		final Slow unrelated;
+
 		Work(Log log, @Value("${lock.instance-id}") String instance) {
 			this.request = new Slow(log, instance + " request");
 			this.job = new Slow(log, instance + " job");
+			this.unrelated = new Slow(log, instance + " unrelated");
 		}
 
 		void mayEnd() {
 			this.request.mayEnd.countDown();
 			this.job.mayEnd.countDown();
+			this.unrelated.mayEnd.countDown();
 		}
 
 	}
@@ -221,8 +256,16 @@ class RealShutdownTests {
 
 		private final LeaderJobs jobs;
 
-		SlowController(LeaderJobs jobs) {
+		private final Work work;
+
+		SlowController(LeaderJobs jobs, Work work) {
 			this.jobs = jobs;
+			this.work = work;
+		}
+
+		@GetMapping("/unrelated")
+		String unrelated() {
+			return this.work.unrelated.run() + ", and then " + Objects.toString(this.jobs.request(), "skipped");
 		}
 
 		@GetMapping("/slow")
