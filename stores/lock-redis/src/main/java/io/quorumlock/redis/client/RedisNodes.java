@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -27,6 +28,7 @@ import io.quorumlock.redis.connection.ShardedNode;
 import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
@@ -69,8 +71,7 @@ public final class RedisNodes implements AutoCloseable {
 	public static RedisNodes connect(List<RedisAddress> addresses, RedisNodeSettings settings,
 			NodeSetGuardSettings guard, @Nullable Mapping mapping) {
 		AddressCacheCheck.checkThisJvm(hosts(addresses));
-		RedisNodes result = new RedisNodes(guard,
-				new LockEventLoop(InetAddress::getByName, settings.handshakeTimeout()));
+		RedisNodes result = new RedisNodes(guard, newLoop(settings));
 		try {
 			ServerIdentityTracker servers = new ServerIdentityTracker(result.guard);
 			addresses.forEach((address) -> result.add(address, settings, servers, mapping));
@@ -80,6 +81,26 @@ public final class RedisNodes implements AutoCloseable {
 		catch (RuntimeException ex) {
 			result.close();
 			throw ex;
+		}
+	}
+
+	/**
+	 * Creates the event loop on a thread that ends afterwards. While Lettuce initializes
+	 * its classes, Netty leaves a thread-local value behind. On the thread that deploys a
+	 * WAR, that value would keep the WAR's class loader. Removing it is no alternative,
+	 * because the application's own Netty may use it too.
+	 */
+	private static LockEventLoop newLoop(RedisNodeSettings settings) {
+		try {
+			return Waits.join(CompletableFuture.supplyAsync(
+					() -> new LockEventLoop(InetAddress::getByName, settings.handshakeTimeout()),
+					(task) -> DaemonThreads.thread(task, "lock-start").start()));
+		}
+		catch (CompletionException ex) {
+			if (ex.getCause() instanceof Error error) {
+				throw error;
+			}
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : ex;
 		}
 	}
 
