@@ -87,6 +87,14 @@ class WaitRulesTests {
 	}
 
 	@Test
+	void nothingStartsTheThreadOfTheJdkForDelays() {
+		assertThat(
+				find(CLASSES, (call) -> is(call, CompletionStage.class, "delayedExecutor|orTimeout|completeOnTimeout")))
+			.as("Use a timer of the library. That thread never ends, and keeps the class loader of a WAR")
+			.isEmpty();
+	}
+
+	@Test
 	void rulesFindCallsAndMethodReferences() {
 		JavaClasses examples = new ClassFileImporter().importClasses(Mistakes.class);
 		assertThat(find(examples, WaitRulesTests::isForbiddenWait)).hasSize(6);

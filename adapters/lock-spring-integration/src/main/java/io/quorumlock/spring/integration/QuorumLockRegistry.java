@@ -2,8 +2,8 @@ package io.quorumlock.spring.integration;
 
 import java.time.Duration;
 import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.LockManager;
@@ -44,9 +44,7 @@ public final class QuorumLockRegistry
 
 	private static final String DEFAULT_NAME = "spring-integration";
 
-	/** Avoids the common pool, whose workers may all wait for an abandoned lock. */
-	private static final Executor LATER = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS,
-			(check) -> DaemonThreads.threadWithoutContext(check, "lock-registry-check").start());
+	private static final Executor LATER = later();
 
 	private final String name;
 
@@ -183,6 +181,21 @@ public final class QuorumLockRegistry
 		if (this.locks.former instanceof DisposableBean former) {
 			former.destroy();
 		}
+	}
+
+	/**
+	 * Returns an executor with a delay, whose thread ends when it has no task. The
+	 * workers of the common pool may all wait for an abandoned lock, and the JDK's thread
+	 * for delays would keep the class loader of a WAR.
+	 */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private static Executor later() {
+		ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
+				(task) -> DaemonThreads.threadWithoutContext(task, "lock-registry-timer"));
+		timer.setKeepAliveTime(5, TimeUnit.SECONDS);
+		timer.allowCoreThreadTimeOut(true);
+		return (check) -> timer.schedule(() -> DaemonThreads.threadWithoutContext(check, "lock-registry-check").start(),
+				10, TimeUnit.SECONDS);
 	}
 
 	private LeasedLock lock(Object lockKey) {
