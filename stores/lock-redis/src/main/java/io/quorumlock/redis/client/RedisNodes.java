@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -40,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 public final class RedisNodes implements AutoCloseable {
 
 	private static final long SHUTDOWN_MILLIS = 100;
+
+	private static final Duration SHUTDOWN_LIMIT = Duration.ofSeconds(2);
 
 	private final LockEventLoop loop;
 
@@ -181,7 +184,10 @@ public final class RedisNodes implements AutoCloseable {
 
 	private static void shutDown(RedisClient client) {
 		try {
-			Waits.get(client.shutdownAsync(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS));
+			Waits.get(client.shutdownAsync(0, SHUTDOWN_MILLIS, TimeUnit.MILLISECONDS), SHUTDOWN_LIMIT);
+		}
+		catch (TimeoutException ex) {
+			// The event loop is blocked or has ended, and closing it is the next step
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
