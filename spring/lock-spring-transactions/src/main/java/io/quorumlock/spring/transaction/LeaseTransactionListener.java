@@ -47,12 +47,20 @@ public final class LeaseTransactionListener implements TransactionExecutionListe
 		if (beginFailure != null) {
 			return;
 		}
-		TransactionPhases.begun(transaction);
-		if (LeaseScope.depth() == 0) {
+		TransactionFence found;
+		try {
+			TransactionPhases.begun(transaction);
+			if (LeaseScope.depth() == 0) {
+				return;
+			}
+			RollbackSynchronization.begun(transaction);
+			found = fence(transaction);
+		}
+		catch (Error ex) {
+			// Spring would leave the transaction open on this thread, and its locks held
+			new CommitRefusal(ex).apply(this.manager, this, transaction);
 			return;
 		}
-		RollbackSynchronization.begun(transaction);
-		TransactionFence found = fence(transaction);
 		if (found != null && !transaction.isReadOnly()) {
 			try {
 				found.begin(transaction);

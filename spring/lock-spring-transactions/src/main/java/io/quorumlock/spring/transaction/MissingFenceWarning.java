@@ -44,7 +44,13 @@ public final class MissingFenceWarning implements TransactionExecutionListener {
 	@Override
 	public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
 		if (beginFailure == null && isPending()) {
-			LeaseScope.all().forEach(this::check);
+			try {
+				LeaseScope.all().forEach(this::check);
+			}
+			catch (OutOfMemoryError ex) {
+				// Spring would leave the transaction open. The next transaction warns
+				// instead
+			}
 		}
 	}
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
 import org.springframework.transaction.TransactionManager;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.DefaultTransactionStatus;
 import org.springframework.transaction.support.ResourceTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -107,9 +108,12 @@ final class OpenTransactions {
 
 		private final @Nullable ResourceTransactionManager manager;
 
+		private final @Nullable AbstractPlatformTransactionManager owner;
+
 		/** Creates a tracker for a manager, which may be unknown. */
 		Tracker(@Nullable TransactionManager manager) {
 			this.manager = (manager instanceof ResourceTransactionManager withResource) ? withResource : null;
+			this.owner = (manager instanceof AbstractPlatformTransactionManager blocking) ? blocking : null;
 		}
 
 		/** Returns the key under which the manager binds its resource, if known. */
@@ -121,12 +125,20 @@ final class OpenTransactions {
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable beginFailure) {
 			if (beginFailure == null && TransactionPhases.isWhole(transaction)
 					&& transaction instanceof DefaultTransactionStatus status) {
-				Object key = resourceKey();
-				Object resource = (key != null) ? TransactionSynchronizationManager.getResource(key) : null;
-				add(new OpenTransaction(
-						new OpenTransaction.Origin(this, status, key, resource, LeaseScope.shared(true)),
-						status.isReadOnly()));
+				try {
+					track(status);
+				}
+				catch (Error ex) {
+					new CommitRefusal(ex).apply(this.owner, this, transaction);
+				}
 			}
+		}
+
+		private void track(DefaultTransactionStatus status) {
+			Object key = resourceKey();
+			Object resource = (key != null) ? TransactionSynchronizationManager.getResource(key) : null;
+			add(new OpenTransaction(new OpenTransaction.Origin(this, status, key, resource, LeaseScope.shared(true)),
+					status.isReadOnly()));
 		}
 
 		@Override

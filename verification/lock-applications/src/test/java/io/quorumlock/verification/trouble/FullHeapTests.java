@@ -75,9 +75,9 @@ class FullHeapTests {
 			postgresql ; .*quorumlock.(jdbc|time|node).*               ; work ; 900 ; 15
 			""")
 	void errorAtASeededAllocationHoldsNobodyUp(String store, Pattern where, String command, int allocations, int trials)
-			throws InterruptedException {
+			throws Exception {
 		UnaryOperator<String> shop = FailingAllocationLoader.create(TroubledShop.class);
-		try (ConfigurableApplicationContext other = other(store)) {
+		try (ConfigurableApplicationContext other = other(store); AutoCloseable closing = () -> shop.apply("close")) {
 			start(shop, store);
 			for (int trial = 0; trial < Cases.count(trials / 5, trials); trial++) {
 				AtomicInteger left = new AtomicInteger(this.random.nextInt(allocations));
@@ -90,7 +90,6 @@ class FullHeapTests {
 					start(shop, store);
 				}
 			}
-			shop.apply("close");
 		}
 		System.out.println("FULL HEAP " + store + " " + where + " " + this.verdicts);
 	}
