@@ -8,10 +8,10 @@ import java.util.Set;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockName;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Binds a lease to the calling thread while a locked invocation runs, so that
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeaseScope implements AutoCloseable {
 
-	private static final Logger logger = LoggerFactory.getLogger(LeaseScope.class);
+	private static final Logger logger = Loggers.get(LeaseScope.class);
 
 	private static final ThreadLocal<@Nullable LeaseScope> CURRENT = new ThreadLocal<>();
 

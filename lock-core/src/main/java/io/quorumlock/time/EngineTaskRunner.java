@@ -3,13 +3,13 @@ package io.quorumlock.time;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Runs the tasks of an engine, so that all {@link Timers} treat a failure alike. */
 final class EngineTaskRunner {
 
-	private static final Logger logger = LoggerFactory.getLogger(EngineTaskRunner.class);
+	private static final Logger logger = Loggers.get(EngineTaskRunner.class);
 
 	private EngineTaskRunner() {
 	}

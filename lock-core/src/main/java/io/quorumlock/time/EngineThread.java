@@ -6,9 +6,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gives access to the engine thread, to the clocks, and to the executor for the
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public record EngineThread(Ticker ticker, Timers timers, Executor callbacks) {
 
-	private static final Logger logger = LoggerFactory.getLogger(EngineThread.class);
+	private static final Logger logger = Loggers.get(EngineThread.class);
 
 	/** Returns the time on the monotonic clock. */
 	public long nanos() {

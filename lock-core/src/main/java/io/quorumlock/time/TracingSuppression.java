@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Hides the library's own requests from the OpenTelemetry Java agent, which would make a
@@ -61,7 +61,7 @@ public final class TracingSuppression {
 			return new Agent(context);
 		}
 		catch (ReflectiveOperationException | RuntimeException | LinkageError ex) {
-			LoggerFactory.getLogger(TracingSuppression.class)
+			Loggers.get(TracingSuppression.class)
 				.warn("The lock library does not know this version of the OpenTelemetry agent, so its own requests to "
 						+ "the store will appear as traces. Locks are not affected. Please report this with the "
 						+ "version of the agent ({})", ex.toString());

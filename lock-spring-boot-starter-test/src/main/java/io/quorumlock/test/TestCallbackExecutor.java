@@ -4,6 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -54,7 +55,7 @@ final class TestCallbackExecutor implements AutoCloseable {
 		cause.begin();
 		executor.execute(() -> {
 			try {
-				as(cause, task);
+				as(cause, Loggers.direct(task));
 			}
 			finally {
 				cause.end();

@@ -21,6 +21,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.election.term.LeadershipListener;
 import io.quorumlock.election.term.RoleSettings;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.engine.EngineAssembly;
 import io.quorumlock.quorum.engine.LockEngine;
@@ -30,7 +31,6 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.spring.lock.advice.DefaultLockTemplate;
 import io.quorumlock.template.LockTemplate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lets a test control the locks and roles of the application under test. For example, a
@@ -81,7 +81,7 @@ public final class TestLocks implements AutoCloseable {
 	@Deprecated(since = "0.3.0")
 	public static final String SOMEBODY_ELSE = OTHER_INSTANCE;
 
-	private static final Logger logger = LoggerFactory.getLogger(TestLocks.class);
+	private static final Logger logger = Loggers.get(TestLocks.class);
 
 	private final VirtualTime time = new VirtualTime();
 

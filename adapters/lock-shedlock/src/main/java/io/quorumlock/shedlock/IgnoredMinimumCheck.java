@@ -5,11 +5,11 @@ import java.time.LocalDateTime;
 import java.util.Optional;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.scheduling.support.CronExpression;
 
@@ -19,7 +19,7 @@ import org.springframework.scheduling.support.CronExpression;
  */
 final class IgnoredMinimumCheck {
 
-	private static final Logger logger = LoggerFactory.getLogger(IgnoredMinimumCheck.class);
+	private static final Logger logger = Loggers.get(IgnoredMinimumCheck.class);
 
 	/** A fixed time without a zone, so that no change of the clocks shortens a period. */
 	private static final LocalDateTime START = LocalDateTime.of(2024, 1, 1, 0, 0);

@@ -5,11 +5,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
 import io.quorumlock.election.term.RoleContext;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.status.HolderOrWaiter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Detects, for the log, that the lease of another leader runs out. It only reads the
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LeaderExpiryDetector {
 
-	private static final Logger logger = LoggerFactory.getLogger(LeaderExpiryDetector.class);
+	private static final Logger logger = Loggers.get(LeaderExpiryDetector.class);
 
 	/** By how much two answers may differ on the end of the same lease. */
 	private static final long SLACK_NANOS = TimeUnit.SECONDS.toNanos(1);

@@ -3,8 +3,8 @@ package io.quorumlock.election.campaign;
 import java.time.Duration;
 
 import io.quorumlock.election.term.RoleContext;
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Lowers the priority that an instance announces after a failed listener has made it step
@@ -19,7 +19,7 @@ final class PriorityBackoff {
 
 	private static final Duration LONGEST = Duration.ofMinutes(16);
 
-	private static final Logger logger = LoggerFactory.getLogger(PriorityBackoff.class);
+	private static final Logger logger = Loggers.get(PriorityBackoff.class);
 
 	private final RoleContext context;
 

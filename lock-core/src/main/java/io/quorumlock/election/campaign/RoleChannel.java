@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.quorumlock.election.Candidate;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.command.CommandKind;
 import io.quorumlock.quorum.command.CommandRouter;
 import io.quorumlock.quorum.command.Delivery;
@@ -14,7 +15,6 @@ import io.quorumlock.quorum.command.MessageChannels;
 import io.quorumlock.quorum.engine.Coordination;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The channel in the store through which the instances of an application exchange
@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RoleChannel {
 
-	private static final Logger logger = LoggerFactory.getLogger(RoleChannel.class);
+	private static final Logger logger = Loggers.get(RoleChannel.class);
 
 	private final MessageChannels channels;
 

@@ -12,10 +12,10 @@ import java.util.function.Function;
 
 import io.quorumlock.election.EventStamp;
 import io.quorumlock.election.LeadershipEvent;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Numbers the events of one role, and delivers them in order on an executor. Events are
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RoleEventDispatcher {
 
-	private static final Logger logger = LoggerFactory.getLogger(RoleEventDispatcher.class);
+	private static final Logger logger = Loggers.get(RoleEventDispatcher.class);
 
 	private static final long IDLE = Long.MIN_VALUE;
 

@@ -5,15 +5,15 @@ import java.util.Locale;
 
 import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.RevokeCause;
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /** Logs what happens in one term of this instance. */
 record TermLog(String role, long term, String instanceId) {
 
-	private static final Logger logger = LoggerFactory.getLogger(TermLog.class);
+	private static final Logger logger = Loggers.get(TermLog.class);
 
 	/** Says how the last term has ended only if a message or the store has shown it. */
 	void began(GrantCause cause, @Nullable String previous, @Nullable String expired) {

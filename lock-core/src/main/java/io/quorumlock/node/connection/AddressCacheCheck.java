@@ -5,10 +5,10 @@ import java.util.Collection;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns once if the JVM keeps the result of a look-up for ever. An instance could then
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AddressCacheCheck {
 
-	private static final Logger logger = LoggerFactory.getLogger(AddressCacheCheck.class);
+	private static final Logger logger = Loggers.get(AddressCacheCheck.class);
 
 	/** Matches an IP address, and the one name whose address never changes. */
 	private static final Pattern FIXED = Pattern.compile("[0-9.]+|.*:.*|(?i)localhost");

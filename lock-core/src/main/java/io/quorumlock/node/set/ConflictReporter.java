@@ -3,12 +3,12 @@ package io.quorumlock.node.set;
 import java.time.Duration;
 import java.util.List;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells the operator of the conflicts that a {@link NodeSetGuard} finds: why a node is
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ConflictReporter {
 
-	private static final Logger logger = LoggerFactory.getLogger(NodeSetGuard.class);
+	private static final Logger logger = Loggers.get(NodeSetGuard.class);
 
 	private final WarnOnce warnings = new WarnOnce(logger);
 

@@ -1,14 +1,14 @@
 package io.quorumlock.node.set;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** A node in the set of a {@link NodeSetGuard}. Times are ticks of that guard. */
 final class UsedNode {
 
-	private static final Logger logger = LoggerFactory.getLogger(NodeSetGuard.class);
+	private static final Logger logger = Loggers.get(NodeSetGuard.class);
 
 	final String identity;
 

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
@@ -30,7 +31,6 @@ import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -82,7 +82,7 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	 */
 	protected WorkerNode(String name, String label, String threadName, NodeSetGuard guard, Ticker ticker,
 			Timers timers) {
-		Logger logger = LoggerFactory.getLogger(getClass());
+		Logger logger = Loggers.get(getClass());
 		this.name = name;
 		this.label = label;
 		this.guard = guard;

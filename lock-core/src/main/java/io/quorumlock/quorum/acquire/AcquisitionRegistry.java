@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.lease.LeaseGroup;
 import io.quorumlock.quorum.lease.LeaseGroups;
@@ -20,7 +21,6 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Entropy;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts acquisitions, gives them the parts that they share, and ends them when the
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class AcquisitionRegistry implements Acquirer {
 
-	private static final Logger logger = LoggerFactory.getLogger(AcquisitionRegistry.class);
+	private static final Logger logger = Loggers.get(AcquisitionRegistry.class);
 
 	/** The longest time for which a shutdown waits for {@link #extendKept()}. */
 	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(2);

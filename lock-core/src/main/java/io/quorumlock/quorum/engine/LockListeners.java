@@ -5,8 +5,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Passes the events of locks and nodes to all listeners. A listener that throws does not
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LockListeners implements LockListener {
 
-	private static final Logger logger = LoggerFactory.getLogger(LockListeners.class);
+	private static final Logger logger = Loggers.get(LockListeners.class);
 
 	private final List<LockListener> listeners;
 

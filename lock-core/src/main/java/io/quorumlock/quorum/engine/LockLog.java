@@ -12,11 +12,11 @@ import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
@@ -26,7 +26,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 final class LockLog implements LockListener {
 
-	private static final Logger logger = LoggerFactory.getLogger(LockLog.class);
+	private static final Logger logger = Loggers.get(LockLog.class);
 
 	/**
 	 * The least time between two warnings about an unavailable store. In an overload,

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tracks on which nodes the latest renewal of a {@link LeaseGroup} has failed. A lease is
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RenewalFailureTracker {
 
-	private static final Logger logger = LoggerFactory.getLogger(RenewalFailureTracker.class);
+	private static final Logger logger = Loggers.get(RenewalFailureTracker.class);
 
 	private final LeaseGroup group;
 

@@ -3,10 +3,10 @@ package io.quorumlock.quorum.link;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.EngineBreakdown;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * {@link Timers} that combine all tasks of one turn of the engine thread into a single
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class BatchingTimers implements Timers {
 
-	private static final Logger logger = LoggerFactory.getLogger(BatchingTimers.class);
+	private static final Logger logger = Loggers.get(BatchingTimers.class);
 
 	private final Timers timers;
 

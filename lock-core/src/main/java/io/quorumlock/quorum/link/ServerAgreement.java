@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Declaration;
@@ -18,7 +19,6 @@ import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps two servers from voting as one node. That would happen when the address of a node
@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ServerAgreement {
 
-	private static final Logger logger = LoggerFactory.getLogger(ServerAgreement.class);
+	private static final Logger logger = Loggers.get(ServerAgreement.class);
 
 	/** How often to check whether the votes of a former process still count. */
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Declaration;
@@ -16,7 +17,6 @@ import io.quorumlock.time.EngineThread;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sends this instance's declarations to one node, and passes the answers on to the other
@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Witness {
 
-	private static final Logger logger = LoggerFactory.getLogger(ServerAgreement.class);
+	private static final Logger logger = Loggers.get(ServerAgreement.class);
 
 	/** The pauses between the declarations in a dispute, which double. */
 	private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(125);

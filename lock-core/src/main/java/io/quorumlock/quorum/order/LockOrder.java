@@ -11,10 +11,10 @@ import io.quorumlock.LockName;
 import io.quorumlock.LockOrderPolicy;
 import io.quorumlock.LockPolicyException;
 import io.quorumlock.internal.SharedLease;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.lease.CallerLease;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Learns in which order the calls of one lock manager take locks, and reports a call that
@@ -33,7 +33,7 @@ public final class LockOrder {
 	/** Keeps one request with many keys from displacing all recent pairs. */
 	private static final int MAX_KEY_PAIRS_OF_REQUEST = 100;
 
-	private static final Logger logger = LoggerFactory.getLogger(LockOrder.class);
+	private static final Logger logger = Loggers.get(LockOrder.class);
 
 	private final LockOrderPolicy policy;
 

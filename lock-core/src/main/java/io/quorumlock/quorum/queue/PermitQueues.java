@@ -10,12 +10,12 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.quorumlock.LockName;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.status.HolderOrWaiter;
 import io.quorumlock.status.LockStatus;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the queues of this instance for locks with several permits. Any thread may add a
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 final class PermitQueues {
 
-	private static final Logger logger = LoggerFactory.getLogger(PermitQueues.class);
+	private static final Logger logger = Loggers.get(PermitQueues.class);
 
 	/** How long to wait before checking a lock's number of permits again. */
 	private static final long POLL_NANOS = TimeUnit.SECONDS.toNanos(10);

@@ -2,12 +2,12 @@ package io.quorumlock.quorum.rollcall;
 
 import java.util.Locale;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.Answer;
 import io.quorumlock.quorum.rollcall.MembershipState.Outlook;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Says for what the roll call of one node is waiting, in the log and in the details of
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RollCallLog {
 
-	private static final Logger logger = LoggerFactory.getLogger(RollCallLog.class);
+	private static final Logger logger = Loggers.get(RollCallLog.class);
 
 	private final String node;
 

@@ -6,10 +6,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Wakes each {@link Watchdog} on the engine thread when its renewal is due, and notices
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RenewalTimer {
 
-	private static final Logger logger = LoggerFactory.getLogger(RenewalTimer.class);
+	private static final Logger logger = Loggers.get(RenewalTimer.class);
 
 	/** A delay that counts as late, because it is unusual even on a busy machine. */
 	private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -1,14 +1,14 @@
 package io.quorumlock.quorum.sync;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Answer;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Tells the operator what the copying has done, and what it is waiting for. */
 final class SyncLog {
 
-	private static final Logger logger = LoggerFactory.getLogger(StateSync.class);
+	private static final Logger logger = Loggers.get(StateSync.class);
 
 	private final WarnOnce warnings = new WarnOnce(logger);
 

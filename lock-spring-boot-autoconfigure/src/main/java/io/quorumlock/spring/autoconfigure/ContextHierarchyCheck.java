@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.AnnotatedBeans;
@@ -12,7 +13,6 @@ import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.framework.autoproxy.InfrastructureAdvisorAutoProxyCreator;
@@ -33,7 +33,7 @@ final class ContextHierarchyCheck {
 
 	private static final String MANAGER = "org.springframework.transaction.PlatformTransactionManager";
 
-	private static final Logger logger = LoggerFactory.getLogger(ContextHierarchyCheck.class);
+	private static final Logger logger = Loggers.get(ContextHierarchyCheck.class);
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 

@@ -5,18 +5,18 @@ import java.util.Set;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.leader.RoleCampaigns;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 
 /** Campaigns for the roles of a class that no bean definition shows. */
 record LateRoles(LeaderInspection inspection, BeanFactory beans) {
 
-	private static final Logger logger = LoggerFactory.getLogger(LateRoles.class);
+	private static final Logger logger = Loggers.get(LateRoles.class);
 
 	void add(Class<?> type) {
 		Set<String> roles = rolesOf(type);

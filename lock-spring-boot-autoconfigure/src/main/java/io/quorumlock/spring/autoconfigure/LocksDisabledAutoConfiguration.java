@@ -1,10 +1,10 @@
 package io.quorumlock.spring.autoconfigure;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.listener.UnlockedContainers;
 import io.quorumlock.spring.schedule.item.UnlockedJobs;
 import io.quorumlock.template.LockTemplate;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -24,7 +24,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean(LockAutoConfiguration.class)
 public final class LocksDisabledAutoConfiguration {
 
-	private static final Logger logger = LoggerFactory.getLogger(LocksDisabledAutoConfiguration.class);
+	private static final Logger logger = Loggers.get(LocksDisabledAutoConfiguration.class);
 
 	@Bean
 	@ConditionalOnMissingBean

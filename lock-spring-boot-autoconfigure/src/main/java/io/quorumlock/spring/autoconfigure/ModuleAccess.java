@@ -4,10 +4,10 @@ import java.lang.module.ModuleDescriptor;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.ApplicationFields;
 import io.quorumlock.spring.module.GrantedAccess;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * On the module path, gives the library's code the access that the application has
@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ModuleAccess {
 
-	private static final Logger logger = LoggerFactory.getLogger(ModuleAccess.class);
+	private static final Logger logger = Loggers.get(ModuleAccess.class);
 
 	private ModuleAccess() {
 	}

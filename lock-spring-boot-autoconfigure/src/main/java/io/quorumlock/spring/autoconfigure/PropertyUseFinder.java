@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -31,7 +31,7 @@ import org.springframework.util.ReflectionUtils;
  */
 final class PropertyUseFinder {
 
-	private static final Logger logger = LoggerFactory.getLogger(PropertyUseFinder.class);
+	private static final Logger logger = Loggers.get(PropertyUseFinder.class);
 
 	private static final Pattern PLACEHOLDER = Pattern.compile("(?i)\\$\\{(lock[._][\\w.-]+)");
 

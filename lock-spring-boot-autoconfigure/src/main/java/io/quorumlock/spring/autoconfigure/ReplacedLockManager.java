@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.quorumlock.LockManager;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.settings.ClockDrift;
 import io.quorumlock.quorum.settings.QuorumSettings;
@@ -15,7 +16,6 @@ import io.quorumlock.time.CallbackPool;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.EngineLoop;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -36,7 +36,7 @@ class ReplacedLockManager implements BeanFactoryPostProcessor {
 
 	static final String WITHOUT_STORE = "lockManagerWithoutStore";
 
-	private static final Logger logger = LoggerFactory.getLogger(ReplacedLockManager.class);
+	private static final Logger logger = Loggers.get(ReplacedLockManager.class);
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {

@@ -6,13 +6,13 @@ import java.util.Locale;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.method.call.ReturnStyle;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.Ordered;
@@ -28,7 +28,7 @@ import org.springframework.util.ClassUtils;
  */
 final class Resilience4jCheck {
 
-	private static final Logger logger = LoggerFactory.getLogger(Resilience4jCheck.class);
+	private static final Logger logger = Loggers.get(Resilience4jCheck.class);
 
 	private static final String PACKAGE = "io.github.resilience4j.";
 

@@ -6,13 +6,13 @@ import java.util.function.Consumer;
 
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.OnMissed;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.schedule.scheduler.TaskOwners;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -28,7 +28,7 @@ final class SchedulingCheck {
 	/** The property that {@code @SpringBootTest} adds to the environment. */
 	private static final String IN_TEST = "org.springframework.boot.test.context.SpringBootTestContextBootstrapper";
 
-	private static final Logger logger = LoggerFactory.getLogger(SchedulingCheck.class);
+	private static final Logger logger = Loggers.get(SchedulingCheck.class);
 
 	private SchedulingCheck() {
 	}

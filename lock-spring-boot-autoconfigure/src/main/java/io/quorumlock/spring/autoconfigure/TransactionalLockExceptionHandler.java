@@ -1,10 +1,10 @@
 package io.quorumlock.spring.autoconfigure;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.transaction.FenceTimeoutException;
 import io.quorumlock.spring.transaction.TransactionTimedOutAtFenceException;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
@@ -29,7 +29,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 @ConditionalOnSetting(value = "lock.problemdetails.enabled", missing = true)
 class TransactionalLockExceptionHandler extends LockExceptionHandler {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionalLockExceptionHandler.class);
+	private static final Logger logger = Loggers.get(TransactionalLockExceptionHandler.class);
 
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> handle(FenceTimeoutException ex) {

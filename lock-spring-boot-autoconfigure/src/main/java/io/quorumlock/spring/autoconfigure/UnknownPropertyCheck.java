@@ -17,13 +17,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.StoreType;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aot.hint.BindingReflectionHintsRegistrar;
 import org.springframework.aot.hint.RuntimeHints;
@@ -50,7 +50,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class UnknownPropertyCheck {
 
-	private static final Logger logger = LoggerFactory.getLogger(UnknownPropertyCheck.class);
+	private static final Logger logger = Loggers.get(UnknownPropertyCheck.class);
 
 	private static final ConfigurationPropertyName LOCK = ConfigurationPropertyName.of("lock");
 

@@ -3,9 +3,9 @@ package io.quorumlock.shedlock.autoconfigure;
 import java.util.List;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -17,7 +17,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  */
 final class BothLocksCheck implements SmartInitializingSingleton {
 
-	private static final Logger logger = LoggerFactory.getLogger(BothLocksCheck.class);
+	private static final Logger logger = Loggers.get(BothLocksCheck.class);
 
 	private final ConfigurableListableBeanFactory beans;
 

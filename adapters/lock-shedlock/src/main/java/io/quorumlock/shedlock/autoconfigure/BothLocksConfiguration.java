@@ -3,6 +3,7 @@ package io.quorumlock.shedlock.autoconfigure;
 import java.util.List;
 
 import io.quorumlock.LockManager;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.shedlock.BothLocksProvider;
 import io.quorumlock.shedlock.ShedLockJobRegistrar;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
@@ -13,7 +14,6 @@ import io.quorumlock.spring.schedule.run.JobCoordinator;
 import net.javacrumbs.shedlock.core.LockProvider;
 import net.javacrumbs.shedlock.spring.ExtendedLockConfigurationExtractor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -43,7 +43,7 @@ class BothLocksConfiguration {
 	/** The name of the provider that takes both locks. */
 	static final String PROVIDER = "bothLocksProvider";
 
-	private static final Logger logger = LoggerFactory.getLogger(BothLocksConfiguration.class);
+	private static final Logger logger = Loggers.get(BothLocksConfiguration.class);
 
 	@Bean
 	@ConditionalOnSetting("lock.shedlock.also")

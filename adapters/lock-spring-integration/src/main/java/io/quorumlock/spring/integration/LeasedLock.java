@@ -12,9 +12,9 @@ import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.internal.EngineLease;
 import io.quorumlock.internal.LibraryRequest;
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.integration.support.locks.DistributedLock;
 
@@ -27,7 +27,7 @@ import org.springframework.integration.support.locks.DistributedLock;
  */
 final class LeasedLock implements DistributedLock {
 
-	private static final Logger logger = LoggerFactory.getLogger(LeasedLock.class);
+	private static final Logger logger = Loggers.get(LeasedLock.class);
 
 	/**
 	 * How long each attempt of an unlimited wait lasts. If the store is unavailable at

@@ -2,10 +2,10 @@ package io.quorumlock.spring.autoconfigure.aot;
 
 import java.util.Map;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -17,7 +17,7 @@ import org.springframework.core.env.Environment;
  */
 public final class FixedSettingsCheck implements BeanFactoryPostProcessor {
 
-	private static final Logger logger = LoggerFactory.getLogger(FixedSettingsCheck.class);
+	private static final Logger logger = Loggers.get(FixedSettingsCheck.class);
 
 	private final Map<String, String> built;
 

@@ -4,12 +4,12 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.TracingSuppression;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns if the {@code DataSource} has switched to another database, and the locks have
@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class DatabaseSwitchDetector {
 
-	private static final Logger logger = LoggerFactory.getLogger(DatabaseSwitchDetector.class);
+	private static final Logger logger = Loggers.get(DatabaseSwitchDetector.class);
 
 	private static final Duration INTERVAL = Duration.ofMinutes(1);
 

@@ -7,8 +7,8 @@ import java.util.List;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.fence.PortableFence;
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.ClassUtils;
@@ -48,7 +48,7 @@ final class FenceObstacleFinder {
 			return obstacle;
 		}
 		catch (SQLException | RuntimeException ex) {
-			LoggerFactory.getLogger(FenceObstacleFinder.class).debug("A database did not tell what it is", ex);
+			Loggers.get(FenceObstacleFinder.class).debug("A database did not tell what it is", ex);
 			return null;
 		}
 	}

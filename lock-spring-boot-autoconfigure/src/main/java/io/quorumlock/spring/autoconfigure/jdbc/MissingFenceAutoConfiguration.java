@@ -1,5 +1,6 @@
 package io.quorumlock.spring.autoconfigure.jdbc;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
@@ -10,7 +11,6 @@ import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.transaction.TransactionListeners;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -30,7 +30,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnBean({ QuorumLockManager.class, LockProperties.class })
 public final class MissingFenceAutoConfiguration {
 
-	private static final Logger logger = LoggerFactory.getLogger(MissingFenceAutoConfiguration.class);
+	private static final Logger logger = Loggers.get(MissingFenceAutoConfiguration.class);
 
 	static final String MONGODB = "org.springframework.data.mongodb.MongoTransactionManager";
 

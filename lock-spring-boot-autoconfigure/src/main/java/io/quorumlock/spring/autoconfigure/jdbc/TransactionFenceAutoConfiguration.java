@@ -11,6 +11,7 @@ import io.quorumlock.jdbc.fence.FenceWaitMode;
 import io.quorumlock.jdbc.fence.PortableFence;
 import io.quorumlock.jdbc.fence.UnreachableFenceException;
 import io.quorumlock.jdbc.store.ForeignTableException;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
@@ -22,7 +23,6 @@ import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.spring.transaction.RefusedHolderWarning;
 import io.quorumlock.spring.transaction.TransactionFence;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -53,7 +53,7 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 @EnableConfigurationProperties(JdbcLockProperties.class)
 public final class TransactionFenceAutoConfiguration {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionFenceAutoConfiguration.class);
+	private static final Logger logger = Loggers.get(TransactionFenceAutoConfiguration.class);
 
 	/**
 	 * The delay before a blocked transaction is reported. It is longer than most

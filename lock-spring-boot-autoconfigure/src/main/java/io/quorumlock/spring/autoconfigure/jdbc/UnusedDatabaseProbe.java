@@ -12,6 +12,7 @@ import io.quorumlock.jdbc.JdbcNodeSettings;
 import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.InstanceRows;
 import io.quorumlock.jdbc.store.UnsupportedDatabaseException;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.RegisteredLockManager;
@@ -21,7 +22,6 @@ import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
 import io.quorumlock.spring.datasource.LockConnections;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A database of the application in which this instance keeps no locks. The instance looks
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class UnusedDatabaseProbe implements UnusedStoreProbe {
 
-	private static final Logger logger = LoggerFactory.getLogger(UnusedDatabaseProbe.class);
+	private static final Logger logger = Loggers.get(UnusedDatabaseProbe.class);
 
 	/**
 	 * How long a statement waits for a lock. The server ends the wait before the client

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -36,7 +36,7 @@ public final class LegacyProperties {
 	private static final String AUDIT = "lock.audit";
 
 	/** Applications may have set a level for this name. */
-	private static final Logger logger = LoggerFactory.getLogger("io.quorumlock.spring.autoconfigure.LegacyProperties");
+	private static final Logger logger = Loggers.get("io.quorumlock.spring.autoconfigure.LegacyProperties");
 
 	private LegacyProperties() {
 	}

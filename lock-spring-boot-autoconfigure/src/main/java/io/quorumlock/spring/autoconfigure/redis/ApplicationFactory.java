@@ -14,6 +14,7 @@ import io.lettuce.core.ClientOptions;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.redis.script.ServerInfo;
 import io.quorumlock.spring.autoconfigure.redis.ClientSettings.Tls;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
@@ -23,7 +24,6 @@ import io.quorumlock.spring.boot.MovedType;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.Advised;
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -49,7 +49,7 @@ import org.springframework.util.StringUtils;
  */
 record ApplicationFactory(Object factory, RedisConfiguration servers) {
 
-	private static final Logger logger = LoggerFactory.getLogger(ApplicationFactory.class);
+	private static final Logger logger = Loggers.get(ApplicationFactory.class);
 
 	/** Provides the passwords of a factory, which count if the properties have none. */
 	private static final RedisCredentialsProviderFactory FIXED_PASSWORDS = new RedisCredentialsProviderFactory() {

@@ -3,11 +3,11 @@ package io.quorumlock.spring.autoconfigure.redis;
 import java.util.List;
 import java.util.concurrent.Executor;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.boot.MovedType;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.beans.factory.ObjectProvider;
@@ -20,7 +20,7 @@ import org.springframework.data.redis.connection.RedisStandaloneConfiguration;
  */
 record FactoryConnectionDetails(LockConnectionDetails.Node node) implements LockConnectionDetails {
 
-	private static final Logger logger = LoggerFactory.getLogger(FactoryConnectionDetails.class);
+	private static final Logger logger = Loggers.get(FactoryConnectionDetails.class);
 
 	private static final Node DEFAULT = Node.of("localhost", Node.DEFAULT_PORT);
 

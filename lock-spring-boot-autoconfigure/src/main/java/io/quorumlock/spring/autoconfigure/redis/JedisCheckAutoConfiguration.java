@@ -2,8 +2,8 @@ package io.quorumlock.spring.autoconfigure.redis;
 
 import java.util.Arrays;
 
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -20,7 +20,7 @@ import org.springframework.core.env.Environment;
 @ConditionalOnClass(name = "redis.clients.jedis.Jedis")
 public final class JedisCheckAutoConfiguration {
 
-	private static final Logger logger = LoggerFactory.getLogger(JedisCheckAutoConfiguration.class);
+	private static final Logger logger = Loggers.get(JedisCheckAutoConfiguration.class);
 
 	@Bean
 	SmartInitializingSingleton lockJedisCheck(ConfigurableListableBeanFactory beans, Environment environment) {

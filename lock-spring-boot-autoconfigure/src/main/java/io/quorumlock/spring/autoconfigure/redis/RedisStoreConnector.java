@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.redis.client.RedisNodes;
@@ -20,7 +21,6 @@ import io.quorumlock.spring.autoconfigure.store.StoreReason;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
@@ -34,7 +34,7 @@ import org.springframework.core.annotation.Order;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 final class RedisStoreConnector implements StoreConnector {
 
-	private static final Logger logger = LoggerFactory.getLogger(RedisStoreConnector.class);
+	private static final Logger logger = Loggers.get(RedisStoreConnector.class);
 
 	/**
 	 * The first token of an identity service may take longer than an attempt to connect.

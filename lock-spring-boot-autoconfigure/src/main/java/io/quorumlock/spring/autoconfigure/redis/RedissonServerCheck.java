@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.autoconfigure.redis.LockConnectionDetails.Node;
 import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
 import io.quorumlock.spring.boot.MovedType;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -22,7 +22,7 @@ import org.springframework.util.ClassUtils;
  */
 final class RedissonServerCheck {
 
-	private static final Logger logger = LoggerFactory.getLogger(RedissonServerCheck.class);
+	private static final Logger logger = Loggers.get(RedissonServerCheck.class);
 
 	private static final String CLIENT = "org.redisson.api.RedissonClient";
 

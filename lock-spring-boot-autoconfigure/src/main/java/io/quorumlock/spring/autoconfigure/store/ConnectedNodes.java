@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quorumlock.QuorumHealth;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.set.NodeSetAgreement;
@@ -30,7 +31,6 @@ import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
@@ -43,7 +43,7 @@ import org.springframework.core.env.Environment;
  */
 public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 
-	private static final Logger logger = LoggerFactory.getLogger(ConnectedNodes.class);
+	private static final Logger logger = Loggers.get(ConnectedNodes.class);
 
 	private final List<LeaseNode> nodes = new ArrayList<>();
 

@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.github.resilience4j.core.IntervalFunction;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.set.NodeSetGuard;
 import io.quorumlock.node.set.NodeSetGuardSettings;
 import io.quorumlock.node.set.PeerNodeSet;
@@ -27,7 +28,6 @@ import io.quorumlock.time.TracingSuppression;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
@@ -51,7 +51,7 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  */
 public final class OtherStoreDetector implements AutoCloseable {
 
-	private static final Logger logger = LoggerFactory.getLogger(OtherStoreDetector.class);
+	private static final Logger logger = Loggers.get(OtherStoreDetector.class);
 
 	/** How long a store that does not respond may delay the startup. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);

@@ -3,11 +3,11 @@ package io.quorumlock.spring.autoconfigure.store;
 import java.time.Duration;
 import java.util.Map;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.spring.autoconfigure.properties.StartupCheck;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks at startup whether the store can grant locks, as {@code lock.startup-check}
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 record QuorumCheck(StartupCheck mode) {
 
-	private static final Logger logger = LoggerFactory.getLogger(QuorumCheck.class);
+	private static final Logger logger = Loggers.get(QuorumCheck.class);
 
 	private static final int MAX_RECHECKS = 20;
 

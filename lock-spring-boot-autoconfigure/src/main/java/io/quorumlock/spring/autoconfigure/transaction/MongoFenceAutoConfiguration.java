@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.transaction;
 import java.time.Duration;
 
 import com.mongodb.client.MongoDatabase;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.mongodb.store.MongoFence;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -13,7 +14,6 @@ import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.spring.transaction.MongoTransactionFence;
 import io.quorumlock.spring.transaction.RefusedHolderWarning;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -44,7 +44,7 @@ import org.springframework.data.mongodb.MongoTransactionManager;
 @EnableConfigurationProperties(LockProperties.class)
 public final class MongoFenceAutoConfiguration {
 
-	private static final Logger logger = LoggerFactory.getLogger(MongoFenceAutoConfiguration.class);
+	private static final Logger logger = Loggers.get(MongoFenceAutoConfiguration.class);
 
 	/** The delay before a blocked transaction is reported. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -5,12 +5,12 @@ import io.quorumlock.election.campaign.CommandReport;
 import io.quorumlock.election.campaign.LeaderJobs;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.schedule.polling.JobRegistry;
 import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationEventPublisher;
 
@@ -21,7 +21,7 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 public final class JobRunForwarder implements LeaderJobs {
 
-	private static final Logger logger = LoggerFactory.getLogger(JobRunForwarder.class);
+	private static final Logger logger = Loggers.get(JobRunForwarder.class);
 
 	private final JobRegistry registry;
 

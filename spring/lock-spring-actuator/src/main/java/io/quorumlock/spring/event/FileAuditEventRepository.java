@@ -11,9 +11,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.audit.AuditEvent;
 import org.springframework.boot.actuate.audit.AuditEventRepository;
@@ -29,7 +29,7 @@ import org.springframework.boot.actuate.audit.AuditEventRepository;
  */
 public final class FileAuditEventRepository implements AuditEventRepository {
 
-	private static final Logger logger = LoggerFactory.getLogger(FileAuditEventRepository.class);
+	private static final Logger logger = Loggers.get(FileAuditEventRepository.class);
 
 	private static final String FIRST_LINE_OF_0_1 = "anchor\t";
 

@@ -17,9 +17,9 @@ import io.quorumlock.event.LeaseEvent.Reason;
 import io.quorumlock.event.LeaseEvent.Source;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.NodeEvent;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.audit.listener.AuditApplicationEvent;
 import org.springframework.context.ApplicationEventPublisher;
@@ -31,7 +31,7 @@ import org.springframework.context.ApplicationEventPublisher;
  */
 public final class LockAuditor {
 
-	private static final Logger logger = LoggerFactory.getLogger(LockAuditor.class);
+	private static final Logger logger = Loggers.get(LockAuditor.class);
 
 	/**
 	 * A renewal counts as late if less than this share of the lease time was left when it

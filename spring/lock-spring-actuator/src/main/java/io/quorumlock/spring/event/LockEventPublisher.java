@@ -15,13 +15,13 @@ import io.quorumlock.event.ForcedReleaseRequested;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.event.EventListener;
@@ -33,7 +33,7 @@ import org.springframework.context.event.EventListener;
  */
 public final class LockEventPublisher implements LockListener, AutoCloseable {
 
-	private static final Logger logger = LoggerFactory.getLogger(LockEventPublisher.class);
+	private static final Logger logger = Loggers.get(LockEventPublisher.class);
 
 	private static final int CAPACITY = 10_000;
 

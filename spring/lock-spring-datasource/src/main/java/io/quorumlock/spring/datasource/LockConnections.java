@@ -10,11 +10,11 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.ConnectionName;
 import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.set.RegisteredLockManager;
 import io.quorumlock.spring.datasource.legacy.LegacyConnectionSettings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.datasource.AbstractDataSource;
 import org.springframework.jdbc.support.JdbcUtils;
@@ -31,7 +31,7 @@ import org.springframework.jdbc.support.JdbcUtils;
  */
 public final class LockConnections extends AbstractDataSource {
 
-	private static final Logger log = LoggerFactory.getLogger(LockConnections.class);
+	private static final Logger log = Loggers.get(LockConnections.class);
 
 	private final ConnectionSource source;
 

@@ -10,10 +10,10 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.ForeignField;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Sets a borrowed connection aside, so that the library can keep it for a long time.
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 abstract class PinnedConnection {
 
-	private static final Logger logger = LoggerFactory.getLogger(PinnedConnection.class);
+	private static final Logger logger = Loggers.get(PinnedConnection.class);
 
 	static final String C3P0_LISTENER = "com.mchange.v2.c3p0.impl.C3P0PooledConnectionPool$ConnectionEventListenerImpl";
 

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.support.JdbcUtils;
 
@@ -23,7 +23,7 @@ import org.springframework.jdbc.support.JdbcUtils;
  */
 public final class PortableConnections {
 
-	private static final Logger logger = LoggerFactory.getLogger(PortableConnections.class);
+	private static final Logger logger = Loggers.get(PortableConnections.class);
 
 	private final DataSource dataSource;
 

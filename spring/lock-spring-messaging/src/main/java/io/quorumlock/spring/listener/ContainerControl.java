@@ -7,13 +7,13 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.election.Leadership;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.time.NonBlockingMarker;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts and stops one container so that it runs while this instance leads its role.
@@ -58,7 +58,7 @@ final class ContainerControl {
 
 	private static final Duration POLL = Duration.ofMillis(2);
 
-	private static final Logger logger = LoggerFactory.getLogger(ContainerControl.class);
+	private static final Logger logger = Loggers.get(ContainerControl.class);
 
 	private final ManagedContainer container;
 

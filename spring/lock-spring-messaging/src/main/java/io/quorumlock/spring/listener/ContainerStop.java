@@ -2,9 +2,9 @@ package io.quorumlock.spring.listener;
 
 import java.time.Duration;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * One stop of a container, from the request until no message can arrive any more. The
@@ -26,7 +26,7 @@ final class ContainerStop {
 	 */
 	static final Duration REPEAT_DELAY = Duration.ofSeconds(1);
 
-	private static final Logger logger = LoggerFactory.getLogger(ContainerStop.class);
+	private static final Logger logger = Loggers.get(ContainerStop.class);
 
 	private final ManagedContainer container;
 

@@ -11,9 +11,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.quorumlock.election.Leadership;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
@@ -25,7 +25,7 @@ final class ControlThread {
 
 	private static final Duration INTERVAL = Duration.ofMillis(250);
 
-	private static final Logger logger = LoggerFactory.getLogger(ControlThread.class);
+	private static final Logger logger = Loggers.get(ControlThread.class);
 
 	private final ContainerControl control;
 

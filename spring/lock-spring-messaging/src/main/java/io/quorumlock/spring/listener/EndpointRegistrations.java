@@ -7,12 +7,12 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
@@ -35,7 +35,7 @@ import org.springframework.context.event.SmartApplicationListener;
  */
 public final class EndpointRegistrations implements ApplicationListener<ContextRefreshedEvent> {
 
-	private static final Logger logger = LoggerFactory.getLogger(EndpointRegistrations.class);
+	private static final Logger logger = Loggers.get(EndpointRegistrations.class);
 
 	private final RoleContainers containers;
 

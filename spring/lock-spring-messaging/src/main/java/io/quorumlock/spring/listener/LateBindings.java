@@ -5,11 +5,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.leader.StoppedContainer;
 import io.quorumlock.spring.method.LeasedMethod;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reports the input bindings of {@code @LeaderOnly} functions that Spring Cloud Stream
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LateBindings {
 
-	private static final Logger logger = LoggerFactory.getLogger(LateBindings.class);
+	private static final Logger logger = Loggers.get(LateBindings.class);
 
 	/** The methods of the bindings that may be late and were not added, by name. */
 	private final Map<String, LeasedMethod> missing = new ConcurrentHashMap<>();

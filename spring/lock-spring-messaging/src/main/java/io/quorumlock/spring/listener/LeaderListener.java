@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.spring.leader.LeaderDefinitionReader;
 import io.quorumlock.spring.method.AnnotatedMethods;
@@ -16,7 +17,6 @@ import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.method.ListenerKind;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -32,7 +32,7 @@ import org.springframework.util.ClassUtils;
  */
 record LeaderListener(String name, String role, List<Method> methods) {
 
-	private static final Logger logger = LoggerFactory.getLogger(LeaderListener.class);
+	private static final Logger logger = Loggers.get(LeaderListener.class);
 
 	/**
 	 * Describes the listener behind an endpoint. Returns {@code null} if the listener is

@@ -10,10 +10,10 @@ import java.util.function.Supplier;
 
 import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
+import io.quorumlock.log.Loggers;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.amqp.rabbit.connection.ChannelProxy;
 import org.springframework.amqp.rabbit.connection.RabbitUtils;
@@ -28,7 +28,7 @@ final class RabbitChannel {
 
 	private static final Set<String> SETTLEMENTS = Set.of("basicAck", "basicNack", "basicReject");
 
-	private static final Logger logger = LoggerFactory.getLogger(RabbitChannel.class);
+	private static final Logger logger = Loggers.get(RabbitChannel.class);
 
 	private final Channel channel;
 

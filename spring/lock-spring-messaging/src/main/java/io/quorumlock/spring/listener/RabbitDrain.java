@@ -8,12 +8,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 
 import com.rabbitmq.client.Channel;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.ForeignField;
 import io.quorumlock.time.Waits;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
@@ -38,7 +38,7 @@ final class RabbitDrain {
 
 	private static final Duration POLL = Duration.ofMillis(2);
 
-	private static final Logger logger = LoggerFactory.getLogger(RabbitDrain.class);
+	private static final Logger logger = Loggers.get(RabbitDrain.class);
 
 	private final AbstractMessageListenerContainer container;
 

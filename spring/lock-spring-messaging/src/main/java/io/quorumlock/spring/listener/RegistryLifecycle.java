@@ -7,10 +7,10 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.context.SmartLifecycle;
@@ -29,7 +29,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class RegistryLifecycle<R extends SmartLifecycle> implements BeanPostProcessor {
 
-	private static final Logger logger = LoggerFactory.getLogger(RegistryLifecycle.class);
+	private static final Logger logger = Loggers.get(RegistryLifecycle.class);
 
 	private final Class<R> type;
 

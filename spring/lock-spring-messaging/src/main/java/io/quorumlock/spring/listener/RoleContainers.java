@@ -25,6 +25,7 @@ import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.election.LeadershipRevoking;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.listener.LeaderContainers;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.leader.ListenerGate;
 import io.quorumlock.spring.leader.StoppedContainer;
@@ -33,7 +34,6 @@ import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.context.ApplicationContext;
@@ -59,7 +59,7 @@ public final class RoleContainers implements LeaderContainers, ListenerGate, Dis
 	 */
 	private static final Duration BRIEFLY = Duration.ofSeconds(1);
 
-	private static final Logger logger = LoggerFactory.getLogger(RoleContainers.class);
+	private static final Logger logger = Loggers.get(RoleContainers.class);
 
 	private final List<ControlThread> threads = new CopyOnWriteArrayList<>();
 

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.IncompatibleLibraryWarning;
 import io.quorumlock.spring.method.AnnotatedBeans;
 import io.quorumlock.spring.method.InvalidAnnotation;
@@ -18,7 +19,6 @@ import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.method.ListenerKind;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.Lifecycle;
@@ -44,7 +44,7 @@ final class StreamBindings {
 
 	private static final String PLACEHOLDER = SERVICE + "$LateBinding";
 
-	private static final Logger logger = LoggerFactory.getLogger(StreamBindings.class);
+	private static final Logger logger = Loggers.get(StreamBindings.class);
 
 	private final Set<String> heldBack = ConcurrentHashMap.newKeySet();
 

@@ -1,9 +1,9 @@
 package io.quorumlock.spring.listener;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.method.ListenerKind;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.context.ApplicationContext;
@@ -17,7 +17,7 @@ import org.springframework.context.ApplicationListener;
 public record UnmanagedListenerCheck(LeaderInspection inspection, RoleContainers containers,
 		ApplicationContext context) implements ApplicationListener<ApplicationReadyEvent> {
 
-	private static final Logger logger = LoggerFactory.getLogger(UnmanagedListenerCheck.class);
+	private static final Logger logger = Loggers.get(UnmanagedListenerCheck.class);
 
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {

@@ -13,13 +13,13 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.interceptor.TransactionAttribute;
@@ -50,7 +50,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class SessionCacheRefresher {
 
-	private static final Logger logger = LoggerFactory.getLogger(SessionCacheRefresher.class);
+	private static final Logger logger = Loggers.get(SessionCacheRefresher.class);
 
 	private static final String LOCK_FIRST = "Take the lock before the transaction begins, with all its keys";
 

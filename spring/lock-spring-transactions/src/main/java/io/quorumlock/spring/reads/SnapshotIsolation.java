@@ -8,8 +8,8 @@ import java.util.WeakHashMap;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -21,7 +21,7 @@ import org.springframework.util.ClassUtils;
  */
 final class SnapshotIsolation {
 
-	private static final Logger logger = LoggerFactory.getLogger(SnapshotIsolation.class);
+	private static final Logger logger = Loggers.get(SnapshotIsolation.class);
 
 	/**
 	 * The package of the resource for a MongoDB transaction. Its class is not public, and

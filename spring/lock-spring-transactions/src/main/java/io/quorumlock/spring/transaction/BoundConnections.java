@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.fence.FenceSetupCommits.Work;
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.DataSourceUtils;
@@ -23,7 +23,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /** The JDBC connections that Spring has bound to the transactions of this thread. */
 final class BoundConnections {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
+	private static final Logger logger = Loggers.get(TransactionFence.class);
 
 	private BoundConnections() {
 	}

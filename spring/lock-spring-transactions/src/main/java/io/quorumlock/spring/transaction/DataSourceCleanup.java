@@ -17,11 +17,11 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.fence.FenceTable;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.transaction.FenceCleanup.Scheduler;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * The cleanup of the fence tables behind one {@code DataSource}. It takes one step at a
@@ -176,8 +176,7 @@ final class DataSourceCleanup {
 		}
 		catch (SQLException | RuntimeException ex) {
 			// The next step tries again
-			LoggerFactory.getLogger(FenceCleanup.class)
-				.debug("Could not find out which fence tables the cleanup reaches", ex);
+			Loggers.get(FenceCleanup.class).debug("Could not find out which fence tables the cleanup reaches", ex);
 		}
 	}
 

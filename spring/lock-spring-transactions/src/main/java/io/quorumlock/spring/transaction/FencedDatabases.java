@@ -21,10 +21,10 @@ import io.quorumlock.jdbc.fence.FenceTables;
 import io.quorumlock.jdbc.fence.PortableFence;
 import io.quorumlock.jdbc.fence.SharedFenceTable;
 import io.quorumlock.jdbc.fence.UnreachableFenceException;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -39,7 +39,7 @@ import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
  */
 final class FencedDatabases {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
+	private static final Logger logger = Loggers.get(TransactionFence.class);
 
 	private final Fence fence;
 

@@ -10,9 +10,9 @@ import javax.sql.DataSource;
 import io.quorumlock.Lease;
 import io.quorumlock.jdbc.fence.FenceBlockerFinder;
 import io.quorumlock.jdbc.fence.FenceCheck;
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.transaction.TransactionTimedOutException;
@@ -24,7 +24,7 @@ import org.springframework.transaction.TransactionTimedOutException;
  */
 final class JdbcFenceWait {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
+	private static final Logger logger = Loggers.get(TransactionFence.class);
 
 	private final FenceWait time;
 

@@ -7,12 +7,12 @@ import java.util.stream.Stream;
 import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.internal.SharedLease;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.call.LockedWork;
 import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.BeansException;
 import org.springframework.beans.factory.BeanFactory;
@@ -34,7 +34,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 final class JoinedTransactionFinder {
 
-	private static final Logger logger = LoggerFactory.getLogger("io.quorumlock.unprotected.managers");
+	private static final Logger logger = Loggers.get("io.quorumlock.unprotected.managers");
 
 	private final OpenTransactions open;
 

@@ -2,10 +2,10 @@ package io.quorumlock.spring.transaction;
 
 import io.quorumlock.Lease;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.TransactionExecutionListener;
@@ -19,7 +19,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class MissingFenceWarning implements TransactionExecutionListener {
 
-	private static final Logger logger = LoggerFactory.getLogger(MissingFenceWarning.class);
+	private static final Logger logger = Loggers.get(MissingFenceWarning.class);
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 

@@ -19,11 +19,11 @@ import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.mongodb.store.MongoFence;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.Ordered;
 import org.springframework.dao.ConcurrencyFailureException;
@@ -55,7 +55,7 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class MongoTransactionFence implements NonJdbcFence {
 
-	private static final Logger logger = LoggerFactory.getLogger(MongoTransactionFence.class);
+	private static final Logger logger = Loggers.get(MongoTransactionFence.class);
 
 	/** The open transactions of each thread that may write, including suspended ones. */
 	private final ThreadLocal<List<Transaction>> open = ThreadLocal.withInitial(ArrayList::new);

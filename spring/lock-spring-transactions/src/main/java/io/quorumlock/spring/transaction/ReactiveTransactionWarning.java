@@ -3,11 +3,11 @@ package io.quorumlock.spring.transaction;
 import java.util.function.Function;
 
 import io.quorumlock.Lease;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.call.MethodCall;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.MethodClassKey;
 import org.springframework.transaction.TransactionDefinition;
@@ -23,7 +23,7 @@ import org.springframework.transaction.reactive.TransactionContext;
  */
 final class ReactiveTransactionWarning {
 
-	private static final Logger logger = LoggerFactory.getLogger(ReactiveTransactionWarning.class);
+	private static final Logger logger = Loggers.get(ReactiveTransactionWarning.class);
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 

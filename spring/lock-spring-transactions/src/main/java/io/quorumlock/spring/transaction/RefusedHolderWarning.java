@@ -6,11 +6,11 @@ import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.engine.LockMonitor;
 import io.quorumlock.quorum.lease.QuorumLease;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns once if a fence refuses a lease that the store, asked afterwards, still regards
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RefusedHolderWarning implements Consumer<Lease> {
 
-	private static final Logger logger = LoggerFactory.getLogger(RefusedHolderWarning.class);
+	private static final Logger logger = Loggers.get(RefusedHolderWarning.class);
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 

@@ -9,8 +9,8 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.fence.FenceTable;
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs once if a {@code DataSource} leads transactions to a fence table that its cleanup
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RoutedTableDetector {
 
-	private static final Logger logger = LoggerFactory.getLogger(FenceCleanup.class);
+	private static final Logger logger = Loggers.get(FenceCleanup.class);
 
 	private final Fence fence;
 

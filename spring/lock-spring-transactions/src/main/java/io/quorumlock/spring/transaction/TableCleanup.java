@@ -7,11 +7,11 @@ import java.time.Duration;
 import io.quorumlock.jdbc.fence.Fence;
 import io.quorumlock.jdbc.fence.FenceBlockerFinder;
 import io.quorumlock.jdbc.fence.FenceSweep;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Knows when the {@link FenceSweep} of one table needs its next step, and reports a sweep
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TableCleanup {
 
-	private static final Logger logger = LoggerFactory.getLogger(FenceCleanup.class);
+	private static final Logger logger = Loggers.get(FenceCleanup.class);
 
 	/** The pause after the first failure, which doubles with each further one. */
 	private static final Duration RETRY = Duration.ofSeconds(5);

@@ -8,6 +8,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.CombinedLease;
 import io.quorumlock.internal.SharedLease;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.engine.ActionContext;
@@ -15,7 +16,6 @@ import io.quorumlock.spring.method.call.AmbientTransaction;
 import io.quorumlock.spring.reads.SessionCacheRefresher;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -27,7 +27,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 public final class TransactionalActionContext implements ActionContext {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionalActionContext.class);
+	private static final Logger logger = Loggers.get(TransactionalActionContext.class);
 
 	/** The classes between the application's call and the lock manager. */
 	private static final Pattern GO_BETWEENS = Pattern.compile("(java|jdk|org\\.springframework)\\..*"

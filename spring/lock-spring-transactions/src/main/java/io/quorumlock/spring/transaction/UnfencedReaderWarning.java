@@ -1,9 +1,9 @@
 package io.quorumlock.spring.transaction;
 
 import io.quorumlock.Lease;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -15,7 +15,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class UnfencedReaderWarning {
 
-	private static final Logger logger = LoggerFactory.getLogger(UnfencedReaderWarning.class);
+	private static final Logger logger = Loggers.get(UnfencedReaderWarning.class);
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 

@@ -2,9 +2,9 @@ package io.quorumlock.spring.transaction;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
@@ -18,7 +18,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class UnfencedTransactionWarnings {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
+	private static final Logger logger = Loggers.get(TransactionFence.class);
 
 	private static final String WITHOUT_CONNECTION = "Transactions under a lock are not fenced, because their "
 			+ "transaction manager does not expose a JDBC connection. Give the JpaTransactionManager the DataSource "

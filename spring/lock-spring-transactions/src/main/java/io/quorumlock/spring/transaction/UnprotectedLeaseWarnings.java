@@ -6,10 +6,10 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 import io.quorumlock.LockName;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.order.CodePlace;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Words the warnings about a {@link WatchedLease}, and logs each of them once for each
@@ -23,9 +23,9 @@ final class UnprotectedLeaseWarnings {
 	static final String TEMPLATE_FOLLOWS_MODES = "Unlike LockManager, the template does not enforce its locks with "
 			+ "'lock.mode: observe' or 'lock.enabled: false'";
 
-	private static final Logger releases = LoggerFactory.getLogger("io.quorumlock.unprotected.release");
+	private static final Logger releases = Loggers.get("io.quorumlock.unprotected.release");
 
-	private static final Logger commits = LoggerFactory.getLogger("io.quorumlock.unprotected.commit");
+	private static final Logger commits = Loggers.get("io.quorumlock.unprotected.commit");
 
 	/** The classes that pass on a call of {@code unlock} or {@code executeLocked}. */
 	private static final Pattern REGISTRY = Pattern.compile("org\\.springframework\\.integration\\.support\\.locks\\..*"

@@ -1,9 +1,9 @@
 package io.quorumlock.spring.boot;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns, once for each change, that this version of another library lacks something on
@@ -15,7 +15,7 @@ public final class IncompatibleLibraryWarning {
 	public static final String REMEDY = "Use the version of that library that a supported Spring Boot manages, or "
 			+ "update lock-spring-boot-starter";
 
-	private static final Logger logger = LoggerFactory.getLogger(IncompatibleLibraryWarning.class);
+	private static final Logger logger = Loggers.get(IncompatibleLibraryWarning.class);
 
 	private static final WarnOnce warnOnce = new WarnOnce(logger);
 

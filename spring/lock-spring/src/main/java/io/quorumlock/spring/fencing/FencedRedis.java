@@ -10,10 +10,10 @@ import io.quorumlock.FencingToken;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LockAccess;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.dao.DataAccessResourceFailureException;
@@ -43,7 +43,7 @@ public final class FencedRedis {
 
 	private static final Duration RETENTION = Duration.ofDays(7);
 
-	private static final Logger logger = LoggerFactory.getLogger(FencedRedis.class);
+	private static final Logger logger = Loggers.get(FencedRedis.class);
 
 	/**
 	 * The sorted set of all keys that hold a highest token. Each member is a token and a

@@ -15,6 +15,7 @@ import io.quorumlock.election.Leadership;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.job.internal.RunScope;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.BeanFactoryMethodCheck;
 import io.quorumlock.spring.method.InvalidAnnotation;
@@ -22,7 +23,6 @@ import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.util.function.SingletonSupplier;
@@ -47,7 +47,7 @@ public final class CallerCheck {
 
 	private static final String STARTUP = "org.springframework.boot.SpringApplication.run";
 
-	private static final Logger logger = LoggerFactory.getLogger(CallerCheck.class);
+	private static final Logger logger = Loggers.get(CallerCheck.class);
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 

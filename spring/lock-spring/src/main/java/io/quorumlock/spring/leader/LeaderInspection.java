@@ -13,6 +13,7 @@ import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnFollower;
 import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.election.LeadershipRevoking;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.AnnotatedMethods;
 import io.quorumlock.spring.method.BeanFactoryMethodCheck;
@@ -23,7 +24,6 @@ import io.quorumlock.spring.method.ProxyInterceptionCheck;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.job.JobLock;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Inspects the {@link LeaderOnly} methods at startup. It reports mistakes in their use,
@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 
-	private static final Logger logger = LoggerFactory.getLogger(LeaderInspection.class);
+	private static final Logger logger = Loggers.get(LeaderInspection.class);
 
 	private static final Set<Class<?>> END_OF_TERM = Set.of(LeadershipRevoking.class, LeadershipRevoked.class);
 

@@ -5,9 +5,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.BeanNames;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
@@ -78,7 +78,7 @@ public final class Quartz {
 				return Stream.of(value);
 			}
 			catch (ReflectiveOperationException | RuntimeException ex) {
-				LoggerFactory.getLogger(Quartz.class).debug("Cannot read the bean '{}'", name, ex);
+				Loggers.get(Quartz.class).debug("Cannot read the bean '{}'", name, ex);
 				return Stream.empty();
 			}
 		}).toList();

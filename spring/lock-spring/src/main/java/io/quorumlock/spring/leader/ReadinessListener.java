@@ -7,10 +7,10 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.LeadershipCommand;
 import io.quorumlock.election.PauseReason;
 import io.quorumlock.election.campaign.QuorumLeaderElection;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.ReadinessState;
@@ -25,7 +25,7 @@ import org.springframework.context.SmartLifecycle;
 public final class ReadinessListener
 		implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
-	private static final Logger logger = LoggerFactory.getLogger(ReadinessListener.class);
+	private static final Logger logger = Loggers.get(ReadinessListener.class);
 
 	private final LeaderElection election;
 

@@ -8,14 +8,14 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 import io.quorumlock.election.term.RoleSettings;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.method.DeclaredNames;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Warns of role settings that have no effect. */
 public record RoleCheck(Function<String, RoleSettings> settings, Set<String> configured, Duration phaseTimeout) {
 
-	private static final Logger logger = LoggerFactory.getLogger(RoleCheck.class);
+	private static final Logger logger = Loggers.get(RoleCheck.class);
 
 	/** Warns of settings that do not fit the roles. */
 	void check(Collection<String> roles) {

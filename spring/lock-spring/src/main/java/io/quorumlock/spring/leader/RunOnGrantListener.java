@@ -9,10 +9,10 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.LeadershipState;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.time.TimeSource;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.DisposableBean;
@@ -27,7 +27,7 @@ import org.springframework.context.PayloadApplicationEvent;
 public final class RunOnGrantListener
 		implements ApplicationListener<PayloadApplicationEvent<LeadershipGranted>>, DisposableBean {
 
-	private static final Logger logger = LoggerFactory.getLogger(RunOnGrantListener.class);
+	private static final Logger logger = Loggers.get(RunOnGrantListener.class);
 
 	private static final Duration WARM_UP_POLL = Duration.ofMillis(20);
 

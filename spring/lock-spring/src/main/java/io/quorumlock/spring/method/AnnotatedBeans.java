@@ -14,9 +14,9 @@ import java.util.function.Function;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
 import org.springframework.aop.scope.ScopedProxyUtils;
@@ -30,7 +30,7 @@ import org.springframework.core.annotation.AnnotationConfigurationException;
  */
 public final class AnnotatedBeans {
 
-	private static final Logger logger = LoggerFactory.getLogger(AnnotatedBeans.class);
+	private static final Logger logger = Loggers.get(AnnotatedBeans.class);
 
 	private static final List<Class<? extends Annotation>> ANNOTATIONS = List.of(DistributedLock.class,
 			LeaderOnly.class);

@@ -5,9 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -21,7 +21,7 @@ import org.springframework.core.task.SimpleAsyncTaskExecutor;
  */
 public final class AnnotatedMethodScanner implements SmartInitializingSingleton {
 
-	private static final Logger logger = LoggerFactory.getLogger(AnnotatedMethodScanner.class);
+	private static final Logger logger = Loggers.get(AnnotatedMethodScanner.class);
 
 	private final ConfigurableListableBeanFactory beanFactory;
 

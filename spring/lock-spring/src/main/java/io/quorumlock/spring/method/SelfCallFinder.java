@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import io.quorumlock.LockScope;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.asm.ClassReader;
 import org.springframework.asm.ClassVisitor;
@@ -32,7 +32,7 @@ import org.springframework.util.ClassUtils;
  */
 public final class SelfCallFinder {
 
-	private static final Logger logger = LoggerFactory.getLogger(SelfCallFinder.class);
+	private static final Logger logger = Loggers.get(SelfCallFinder.class);
 
 	private final Class<?> type;
 

@@ -6,6 +6,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Entropy;
 import io.quorumlock.time.Ticker;
@@ -13,7 +14,6 @@ import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.beans.factory.ObjectProvider;
@@ -26,7 +26,7 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
  */
 public final class SystemTimeSource implements TimeSource, DisposableBean {
 
-	private static final Logger logger = LoggerFactory.getLogger(SystemTimeSource.class);
+	private static final Logger logger = Loggers.get(SystemTimeSource.class);
 
 	private static final Duration IDLE_TIME = Duration.ofSeconds(1);
 
@@ -98,7 +98,7 @@ public final class SystemTimeSource implements TimeSource, DisposableBean {
 	public void start(String prefix, Runnable task) {
 		String name = prefix + this.started.incrementAndGet();
 		Thread thread = this.virtualThreads ? new VirtualThreadTaskExecutor().getVirtualThreadFactory().newThread(task)
-				: DaemonThreads.threadWithoutContext(task, name);
+				: DaemonThreads.threadWithoutContext(Loggers.direct(task), name);
 		thread.setName(name);
 		thread.start();
 	}

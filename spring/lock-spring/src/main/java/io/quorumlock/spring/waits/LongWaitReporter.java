@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.context.SmartLifecycle;
 
@@ -21,7 +21,7 @@ import org.springframework.context.SmartLifecycle;
  */
 public final class LongWaitReporter implements SmartLifecycle {
 
-	private static final Logger logger = LoggerFactory.getLogger(LongWaitReporter.class);
+	private static final Logger logger = Loggers.get(LongWaitReporter.class);
 
 	private static final Duration INTERVAL = Duration.ofSeconds(5);
 

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 import io.quorumlock.etcd.EtcdSettings;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.connection.AddressCacheCheck;
 import io.quorumlock.node.connection.UriAuthority;
@@ -21,7 +22,6 @@ import io.quorumlock.records.node.RecordStoreException;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Chooses a member of the cluster, and sends requests to it.
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EtcdCluster implements AutoCloseable {
 
-	private static final Logger logger = LoggerFactory.getLogger(EtcdCluster.class);
+	private static final Logger logger = Loggers.get(EtcdCluster.class);
 
 	/** How long a request may take before the members are probed. */
 	private static final long SUSPICION_NANOS = TimeUnit.MILLISECONDS.toNanos(500);

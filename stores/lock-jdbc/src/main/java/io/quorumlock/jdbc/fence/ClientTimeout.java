@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Cancels a statement that takes too long, as most drivers do for a query timeout.
@@ -208,8 +208,7 @@ final class ClientTimeout {
 			}
 		}
 		catch (SQLException | RuntimeException ex) {
-			LoggerFactory.getLogger(Fence.class)
-				.debug("Could not cancel a statement, so its connection will be given up", ex);
+			Loggers.get(Fence.class).debug("Could not cancel a statement, so its connection will be given up", ex);
 		}
 		finally {
 			this.lock.unlock();

@@ -5,10 +5,10 @@ import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.jdbc.store.SqlLeaseTables;
 import io.quorumlock.jdbc.store.StoredState;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Tells a failover from a restart for the log. A server that was already running while
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FailoverLog {
 
-	private static final Logger logger = LoggerFactory.getLogger(FailoverLog.class);
+	private static final Logger logger = Loggers.get(FailoverLog.class);
 
 	private final String node;
 

@@ -24,6 +24,7 @@ import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.SupportedDatabases;
 import io.quorumlock.jdbc.store.TableLocation;
 import io.quorumlock.jdbc.store.UnknownFormatException;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.NodeRules;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.connection.FailureLog;
@@ -36,7 +37,6 @@ import io.quorumlock.node.worker.WorkerConnection;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -45,7 +45,7 @@ import org.slf4j.event.Level;
  */
 final class JdbcConnection implements WorkerConnection {
 
-	private static final Logger logger = LoggerFactory.getLogger(JdbcConnection.class);
+	private static final Logger logger = Loggers.get(JdbcConnection.class);
 
 	/**
 	 * The idle time after which a connection is tested before use, because servers and

@@ -3,11 +3,11 @@ package io.quorumlock.jdbc.node;
 import java.util.concurrent.TimeUnit;
 
 import io.quorumlock.jdbc.store.Dialect;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * What a node remembers from one connection to the next. Only the node's worker uses this
@@ -15,7 +15,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ReconnectState {
 
-	private static final Logger logger = LoggerFactory.getLogger(ReconnectState.class);
+	private static final Logger logger = Loggers.get(ReconnectState.class);
 
 	/** A table lock that is met after this long without one is warned of again. */
 	private static final long CALM_NANOS = TimeUnit.MINUTES.toNanos(1);

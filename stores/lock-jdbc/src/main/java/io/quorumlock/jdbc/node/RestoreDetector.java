@@ -9,12 +9,12 @@ import io.quorumlock.jdbc.store.Dialect;
 import io.quorumlock.jdbc.store.PrimaryKeyCheck;
 import io.quorumlock.jdbc.store.RestoreSigns;
 import io.quorumlock.jdbc.store.Schema;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the new connections of a node away from tables that are being restored from a
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RestoreDetector {
 
-	private static final Logger logger = LoggerFactory.getLogger(RestoreDetector.class);
+	private static final Logger logger = Loggers.get(RestoreDetector.class);
 
 	/** The time between emptying a schema and beginning to restore a dump into it. */
 	private static final Duration NEW_SCHEMA = Duration.ofSeconds(10);

@@ -16,9 +16,9 @@ import io.quorumlock.jdbc.store.StoredState;
 import io.quorumlock.jdbc.store.TableLocation;
 import io.quorumlock.jdbc.store.UnknownFormatException;
 import io.quorumlock.jdbc.store.ValueTableCheck;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.connection.FailureLog;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -27,7 +27,7 @@ import org.slf4j.event.Level;
  */
 final class TableSetup {
 
-	private static final Logger logger = LoggerFactory.getLogger(TableSetup.class);
+	private static final Logger logger = Loggers.get(TableSetup.class);
 
 	/** The tables without which no lock works. */
 	static final List<String> ESSENTIAL = List.of("name", "session", "node", "usage");

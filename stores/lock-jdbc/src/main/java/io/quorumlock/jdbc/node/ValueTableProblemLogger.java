@@ -2,9 +2,9 @@ package io.quorumlock.jdbc.node;
 
 import io.quorumlock.jdbc.store.Schema;
 import io.quorumlock.jdbc.store.ValueTableCheck;
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -14,7 +14,7 @@ import org.slf4j.event.Level;
  */
 final class ValueTableProblemLogger {
 
-	private static final Logger logger = LoggerFactory.getLogger(ValueTableProblemLogger.class);
+	private static final Logger logger = Loggers.get(ValueTableProblemLogger.class);
 
 	private static final String OTHER_PREFIX = ". Alternatively, stop all instances and choose another "
 			+ "'lock.jdbc.table-prefix'";

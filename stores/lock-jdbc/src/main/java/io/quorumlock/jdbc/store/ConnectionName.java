@@ -4,8 +4,8 @@ import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Gives a connection to PostgreSQL the name that {@code pg_stat_activity} shows.
@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class ConnectionName {
 
-	private static final Logger logger = LoggerFactory.getLogger(ConnectionName.class);
+	private static final Logger logger = Loggers.get(ConnectionName.class);
 
 	/** The name that the driver sends if nobody has chosen one. */
 	private static final String UNNAMED = "PostgreSQL JDBC Driver";

@@ -11,6 +11,7 @@ import com.mongodb.client.model.IndexOptions;
 import com.mongodb.client.model.Indexes;
 import com.mongodb.client.model.Projections;
 import com.mongodb.client.model.Updates;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.mongodb.store.MongoFence.Owner;
 import org.bson.BsonDocument;
 import org.bson.BsonInt32;
@@ -18,7 +19,6 @@ import org.bson.BsonString;
 import org.bson.BsonType;
 import org.bson.conversions.Bson;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds out whose the collection with the name of the fence collection is, and sets it up
@@ -30,7 +30,7 @@ final class FenceCollection {
 	/** An update that changes no document, because it is never sent as an upsert. */
 	static final Bson NO_CHANGE = Updates.setOnInsert("uses", 0);
 
-	private static final Logger logger = LoggerFactory.getLogger(MongoFence.class);
+	private static final Logger logger = Loggers.get(MongoFence.class);
 
 	/**
 	 * How long an unused slot is kept: far longer than a pause that a holder survives.

@@ -28,6 +28,7 @@ import com.mongodb.client.model.UpdateOneModel;
 import com.mongodb.client.model.UpdateOptions;
 import com.mongodb.client.model.Updates;
 import com.mongodb.client.model.WriteModel;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.time.Ticker;
 import org.bson.BsonDocument;
@@ -35,7 +36,6 @@ import org.bson.BsonInt32;
 import org.bson.BsonString;
 import org.bson.conversions.Bson;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a MongoDB transaction of a former holder from committing after a transaction of a
@@ -82,7 +82,7 @@ public final class MongoFence {
 
 	private static final Bson USE = Updates.combine(Updates.inc("uses", 1), Updates.currentDate("usedAt"));
 
-	private static final Logger logger = LoggerFactory.getLogger(MongoFence.class);
+	private static final Logger logger = Loggers.get(MongoFence.class);
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 

@@ -9,13 +9,13 @@ import java.util.function.Function;
 
 import com.mongodb.MongoClientSettings;
 import com.mongodb.MongoNamespace;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.worker.WorkerNode;
 import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Keeps records in an unsharded collection of MongoDB. It manages the life of a
@@ -27,7 +27,7 @@ public final class MongoRecords implements RecordStore {
 	/** The default name of the collection. */
 	public static final String DEFAULT_COLLECTION = "lock_records";
 
-	private static final Logger logger = LoggerFactory.getLogger(MongoRecords.class);
+	private static final Logger logger = Loggers.get(MongoRecords.class);
 
 	/**
 	 * Room for the names of a whole group of operations, their sessions and the

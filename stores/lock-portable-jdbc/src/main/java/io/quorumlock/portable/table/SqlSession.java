@@ -10,9 +10,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A connection in auto-commit mode at {@code READ COMMITTED}, with its prepared
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SqlSession {
 
-	private static final Logger logger = LoggerFactory.getLogger(SqlSession.class);
+	private static final Logger logger = Loggers.get(SqlSession.class);
 
 	private static final int ISOLATION = Connection.TRANSACTION_READ_COMMITTED;
 

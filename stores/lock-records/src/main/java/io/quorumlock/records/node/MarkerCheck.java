@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.function.Consumer;
 
 import io.quorumlock.QuarantineCause;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Incarnation;
 import io.quorumlock.node.NodeDecision.Message;
@@ -13,7 +14,6 @@ import io.quorumlock.records.node.RecordStore.Reading;
 import io.quorumlock.records.node.RecordStore.Stored;
 import io.quorumlock.records.node.RecordStore.Write;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 /**
  * Checks the incarnation marker in each reading, and begins a new incarnation if the
@@ -49,7 +49,7 @@ final class MarkerCheck {
 
 	private final QuarantineTimer timer;
 
-	private final WarnOnce disagreement = new WarnOnce(LoggerFactory.getLogger(MarkerCheck.class));
+	private final WarnOnce disagreement = new WarnOnce(Loggers.get(MarkerCheck.class));
 
 	/** The last valid marker, or {@code null} if this instance has never seen one. */
 	private @Nullable ObservedMarker last;

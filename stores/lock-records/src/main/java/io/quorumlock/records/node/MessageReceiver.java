@@ -6,13 +6,13 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.NodeDecision.Message;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.worker.MessageLoop;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -22,7 +22,7 @@ import org.slf4j.event.Level;
  */
 final class MessageReceiver {
 
-	private static final Logger logger = LoggerFactory.getLogger(MessageReceiver.class);
+	private static final Logger logger = Loggers.get(MessageReceiver.class);
 
 	private final Map<String, Consumer<String>> subscribers = new ConcurrentHashMap<>();
 

@@ -2,11 +2,11 @@ package io.quorumlock.records.node;
 
 import java.util.Set;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns that a store refuses messages. Locks work without messages, so such a store stays
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RefusedMessageWarning {
 
-	private static final Logger logger = LoggerFactory.getLogger(RefusedMessageWarning.class);
+	private static final Logger logger = Loggers.get(RefusedMessageWarning.class);
 
 	private static final Set<Kind> REFUSALS = Set.of(Kind.PERMISSION, Kind.REFUSED);
 

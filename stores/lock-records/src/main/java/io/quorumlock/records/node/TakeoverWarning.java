@@ -1,10 +1,10 @@
 package io.quorumlock.records.node;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns if a process ends while it still waits for something that has probably ended long
@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TakeoverWarning {
 
-	private static final Logger logger = LoggerFactory.getLogger(TakeoverWarning.class);
+	private static final Logger logger = Loggers.get(TakeoverWarning.class);
 
 	/** The name that was last refused because of a holder that seems to be dead. */
 	private volatile @Nullable String blocked;

@@ -16,6 +16,8 @@ import io.netty.util.concurrent.EventExecutorGroup;
 import io.netty.util.concurrent.FastThreadLocalThread;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
+import io.quorumlock.log.Loggers;
+import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.ExecutorTimers;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
@@ -63,7 +65,7 @@ final class LockEventLoop implements AutoCloseable {
 	}
 
 	private Thread newThread(Runnable task) {
-		Thread created = new FastThreadLocalThread(() -> run(task), THREAD_NAME);
+		Thread created = new FastThreadLocalThread(Loggers.queued(() -> run(task)), THREAD_NAME);
 		created.setDaemon(true);
 		this.thread = created;
 		return created;
@@ -110,6 +112,7 @@ final class LockEventLoop implements AutoCloseable {
 		}
 		try {
 			Waits.run(() -> running.join(CLOSE_MILLIS));
+			DaemonThreads.flushLog();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

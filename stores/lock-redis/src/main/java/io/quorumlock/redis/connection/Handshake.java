@@ -5,6 +5,7 @@ import java.util.concurrent.CompletionStage;
 
 import io.lettuce.core.ScriptOutputType;
 import io.lettuce.core.api.async.RedisAsyncCommands;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.redis.registry.ServerIdentityTracker;
@@ -13,7 +14,6 @@ import io.quorumlock.redis.script.ServerError;
 import io.quorumlock.redis.script.ServerInfo;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The first commands on a new connection. They identify the server, check that it is safe
@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Handshake {
 
-	private static final Logger logger = LoggerFactory.getLogger(Handshake.class);
+	private static final Logger logger = Loggers.get(Handshake.class);
 
 	private static final List<Object> NO_DATA_ID = List.of("0");
 

@@ -18,6 +18,7 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.NodeProblem;
@@ -35,7 +36,6 @@ import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The {@link LeaseNode} for one Redis server, version 6.2 or later. It keeps a usable
@@ -67,7 +67,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCloseable {
 
-	private static final Logger logger = LoggerFactory.getLogger(LettuceLeaseNode.class);
+	private static final Logger logger = Loggers.get(LettuceLeaseNode.class);
 
 	private final String name;
 

@@ -3,9 +3,9 @@ package io.quorumlock.redis.connection;
 import io.lettuce.core.RedisCredentials;
 import io.lettuce.core.RedisCredentialsProvider;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import reactor.core.Disposable;
 
 /**
@@ -15,7 +15,7 @@ import reactor.core.Disposable;
  */
 final class LoginRenewal {
 
-	private static final Logger logger = LoggerFactory.getLogger(LoginRenewal.class);
+	private static final Logger logger = Loggers.get(LoginRenewal.class);
 
 	private LoginRenewal() {
 	}

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.StringCodec;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Warns once if the only Sentinel that the application lists knows no other Sentinel. One
@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
  */
 final class LoneSentinelCheck {
 
-	private static final Logger logger = LoggerFactory.getLogger(LoneSentinelCheck.class);
+	private static final Logger logger = Loggers.get(LoneSentinelCheck.class);
 
 	/** Sentinels that have just started greet each other every two seconds. */
 	private static final Duration DISCOVERY = Duration.ofSeconds(10);

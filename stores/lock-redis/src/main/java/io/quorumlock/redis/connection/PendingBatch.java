@@ -3,17 +3,17 @@ package io.quorumlock.redis.connection;
 import java.util.List;
 import java.util.function.Consumer;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A batch that has been submitted to a connection, and has no result yet.
  */
 final class PendingBatch {
 
-	private static final Logger logger = LoggerFactory.getLogger(PendingBatch.class);
+	private static final Logger logger = Loggers.get(PendingBatch.class);
 
 	final List<Operation> operations;
 

@@ -13,6 +13,7 @@ import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.NodeProblem.Kind;
@@ -21,7 +22,6 @@ import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Listens to one Sentinel at a time for the news that another server has become the
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class SentinelFailoverListener implements SentinelConnection.Listener {
 
-	private static final Logger logger = LoggerFactory.getLogger(SentinelFailoverListener.class);
+	private static final Logger logger = Loggers.get(SentinelFailoverListener.class);
 
 	/** How much longer the pauses may grow than those for the primary. */
 	private static final int PAUSE_FACTOR = 20;

@@ -11,6 +11,7 @@ import io.lettuce.core.RedisFuture;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.pubsub.api.async.RedisPubSubAsyncCommands;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.ReconnectScheduler;
 import io.quorumlock.redis.script.LeaseScript;
@@ -18,7 +19,6 @@ import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Receives the messages that a Redis server publishes on the library's channels. With
@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Subscriptions {
 
-	private static final Logger logger = LoggerFactory.getLogger(Subscriptions.class);
+	private static final Logger logger = Loggers.get(Subscriptions.class);
 
 	/**
 	 * The interval between two pings, as a multiple of the time for which a connection

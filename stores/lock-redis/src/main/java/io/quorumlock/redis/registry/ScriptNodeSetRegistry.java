@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
 import io.lettuce.core.RedisNoScriptException;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
@@ -22,7 +23,6 @@ import io.quorumlock.node.set.RegistryEntry;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.script.ServerError;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The {@link NodeSetRegistry} of a Redis server, which the script {@code node-sets.lua}
@@ -53,7 +53,7 @@ public final class ScriptNodeSetRegistry implements NodeSetRegistry {
 
 	private static final int IDENTITY_LENGTH = 16;
 
-	private static final Logger logger = LoggerFactory.getLogger(ScriptNodeSetRegistry.class);
+	private static final Logger logger = Loggers.get(ScriptNodeSetRegistry.class);
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 

@@ -3,18 +3,18 @@ package io.quorumlock.redis.script;
 import java.util.HashMap;
 import java.util.Map;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The fields of a Redis server's reply to the {@code INFO} command.
  */
 public record ServerInfo(Map<String, String> values) {
 
-	private static final Logger logger = LoggerFactory.getLogger(ServerInfo.class);
+	private static final Logger logger = Loggers.get(ServerInfo.class);
 
 	/**
 	 * The prefix of the eviction policies that also delete keys without an expiry, such

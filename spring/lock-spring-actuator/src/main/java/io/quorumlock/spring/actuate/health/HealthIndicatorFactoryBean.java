@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.MovedType;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.util.ReflectionUtils;
@@ -19,7 +19,7 @@ import org.springframework.util.ReflectionUtils;
  */
 public final class HealthIndicatorFactoryBean implements FactoryBean<Object> {
 
-	private static final Logger logger = LoggerFactory.getLogger(HealthIndicatorFactoryBean.class);
+	private static final Logger logger = Loggers.get(HealthIndicatorFactoryBean.class);
 
 	private final Class<?> indicator = MovedType.HEALTH_INDICATOR.find(getClass().getClassLoader()).orElseThrow();
 

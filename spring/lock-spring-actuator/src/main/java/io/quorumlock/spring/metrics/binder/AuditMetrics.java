@@ -7,12 +7,12 @@ import java.util.function.Supplier;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.TracingSuppression;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.actuate.audit.AuditEventRepository;
 
@@ -22,7 +22,7 @@ import org.springframework.boot.actuate.audit.AuditEventRepository;
  */
 public final class AuditMetrics implements MeterBinder {
 
-	private static final Logger logger = LoggerFactory.getLogger(AuditMetrics.class);
+	private static final Logger logger = Loggers.get(AuditMetrics.class);
 
 	private static final String BROKEN = "AUDIT_CHAIN_BROKEN";
 

@@ -21,6 +21,7 @@ import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.job.ScheduledJob;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.lock.key.KeyFormatter;
 import io.quorumlock.spring.schedule.polling.JobPoller;
@@ -34,7 +35,6 @@ import io.quorumlock.spring.schedule.stored.JobPause;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.scheduling.Trigger;
@@ -47,7 +47,7 @@ import org.springframework.util.Assert;
  */
 public final class CoordinatedJobs implements Jobs {
 
-	private static final Logger logger = LoggerFactory.getLogger(CoordinatedJobs.class);
+	private static final Logger logger = Loggers.get(CoordinatedJobs.class);
 
 	private final JobRegistry registry;
 

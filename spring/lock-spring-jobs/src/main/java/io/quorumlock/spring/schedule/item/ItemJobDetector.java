@@ -16,6 +16,7 @@ import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.job.JobName;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
@@ -36,7 +37,6 @@ import io.quorumlock.spring.schedule.timing.JobDefinition;
 import io.quorumlock.spring.schedule.timing.JobDefinitionReader;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.aop.support.AopUtils;
@@ -54,7 +54,7 @@ import org.springframework.util.ClassUtils;
  */
 public final class ItemJobDetector {
 
-	private static final Logger logger = LoggerFactory.getLogger(ItemJobDetector.class);
+	private static final Logger logger = Loggers.get(ItemJobDetector.class);
 
 	private final JobRegistry registry;
 

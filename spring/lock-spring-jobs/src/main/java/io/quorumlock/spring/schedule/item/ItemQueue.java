@@ -17,6 +17,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobHelperThreads;
 import io.quorumlock.spring.schedule.polling.JobState;
@@ -34,7 +35,6 @@ import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Entropy;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 import org.springframework.util.function.SingletonSupplier;
@@ -48,7 +48,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class ItemQueue implements RoundParticipation {
 
-	private static final Logger logger = LoggerFactory.getLogger(ItemQueue.class);
+	private static final Logger logger = Loggers.get(ItemQueue.class);
 
 	private static final Duration REPORT_INTERVAL = Duration.ofSeconds(3);
 

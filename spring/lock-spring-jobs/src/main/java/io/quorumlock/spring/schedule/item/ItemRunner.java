@@ -22,6 +22,7 @@ import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.internal.SharedLease;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.job.internal.RunScope;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.StoredFormat;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
@@ -39,7 +40,6 @@ import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs the steps of an item, unless some instance has run them for this round.
@@ -67,7 +67,7 @@ import org.slf4j.LoggerFactory;
 record ItemRunner(JobState job, Supplier<JobStore> store, TimeSource time, ApplicationState application,
 		LockManager locks, Function<LockName, LeaseRequest> requests) {
 
-	private static final Logger logger = LoggerFactory.getLogger(ItemRunner.class);
+	private static final Logger logger = Loggers.get(ItemRunner.class);
 
 	/**
 	 * How long an item's record is kept beyond the next scheduled time. The store then

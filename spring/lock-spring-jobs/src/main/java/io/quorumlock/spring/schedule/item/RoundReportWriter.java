@@ -17,6 +17,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.node.StoredFormat;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
 import io.quorumlock.spring.schedule.polling.JobState;
@@ -32,7 +33,6 @@ import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Writes what this instance knows about a job's rounds into the stored history and
@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RoundReportWriter {
 
-	private static final Logger logger = LoggerFactory.getLogger(RoundReportWriter.class);
+	private static final Logger logger = Loggers.get(RoundReportWriter.class);
 
 	private static final Duration RETRY = Duration.ofSeconds(1);
 

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.job.JobLock;
@@ -18,7 +19,6 @@ import io.quorumlock.spring.schedule.timing.TaskSchedules;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.util.ReflectionUtils;
@@ -26,7 +26,7 @@ import org.springframework.util.ReflectionUtils;
 /** The origin of a job whose method is {@code @Scheduled}. */
 final class AnnotatedJobOrigin implements JobOrigin {
 
-	private static final Logger logger = LoggerFactory.getLogger(AnnotatedJobOrigin.class);
+	private static final Logger logger = Loggers.get(AnnotatedJobOrigin.class);
 
 	private final BeanMethod method;
 

@@ -2,15 +2,15 @@ package io.quorumlock.spring.schedule.polling;
 
 import java.util.concurrent.Executor;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The threads that the library starts beside Spring's scheduler, mainly to run items. */
 public final class JobHelperThreads {
 
-	private static final Logger logger = LoggerFactory.getLogger(JobHelperThreads.class);
+	private static final Logger logger = Loggers.get(JobHelperThreads.class);
 
 	private static final ThreadLocal<@Nullable Boolean> IS_JOB_THREAD = new ThreadLocal<>();
 

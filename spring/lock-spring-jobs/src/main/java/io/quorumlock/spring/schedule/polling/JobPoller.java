@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import io.quorumlock.LockException;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.election.Leadership;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
@@ -21,7 +22,6 @@ import io.quorumlock.spring.time.Futures;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -46,7 +46,7 @@ import org.slf4j.event.Level;
  */
 public final class JobPoller {
 
-	private static final Logger logger = LoggerFactory.getLogger(JobPoller.class);
+	private static final Logger logger = Loggers.get(JobPoller.class);
 
 	private final JobState job;
 

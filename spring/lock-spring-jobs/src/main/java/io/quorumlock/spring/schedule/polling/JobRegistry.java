@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.quorumlock.LockName;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
 import io.quorumlock.spring.method.call.BeanMethod;
@@ -30,7 +31,6 @@ import io.quorumlock.spring.schedule.timing.DynamicJobName;
 import io.quorumlock.spring.schedule.timing.JobDefinition;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.BeanFactory;
@@ -39,7 +39,7 @@ import org.springframework.util.Assert;
 /** The jobs of an application, and the names by which they are known. Thread-safe. */
 public final class JobRegistry {
 
-	private static final Logger logger = LoggerFactory.getLogger(JobRegistry.class);
+	private static final Logger logger = Loggers.get(JobRegistry.class);
 
 	private static final Comparator<JobPoller> BY_NAME = Comparator.comparing((poller) -> poller.job().name());
 

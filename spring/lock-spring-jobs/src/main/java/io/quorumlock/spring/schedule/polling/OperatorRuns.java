@@ -4,17 +4,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.schedule.scheduler.TaskCallReason;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** The runs of one job that an operator asks this instance for. Thread-safe. */
 public final class OperatorRuns {
 
-	private static final Logger logger = LoggerFactory.getLogger(OperatorRuns.class);
+	private static final Logger logger = Loggers.get(OperatorRuns.class);
 
 	private final JobState job;
 

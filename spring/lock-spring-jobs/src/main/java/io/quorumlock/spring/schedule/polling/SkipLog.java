@@ -1,7 +1,7 @@
 package io.quorumlock.spring.schedule.polling;
 
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Logs at debug level why a call of a job begins no run. The manual names this logger.
@@ -14,7 +14,7 @@ public final class SkipLog {
 	/** The reason if an operator has paused the job. */
 	public static final String PAUSED = "it is paused";
 
-	private static final Logger logger = LoggerFactory.getLogger("io.quorumlock.job");
+	private static final Logger logger = Loggers.get("io.quorumlock.job");
 
 	private SkipLog() {
 	}

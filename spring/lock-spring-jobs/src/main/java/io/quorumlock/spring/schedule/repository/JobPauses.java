@@ -10,13 +10,13 @@ import java.util.function.Function;
 
 import io.quorumlock.Lease;
 import io.quorumlock.LockName;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.schedule.stored.JobPause;
 import io.quorumlock.spring.schedule.stored.PauseCommand;
 import io.quorumlock.spring.schedule.stored.PauseScope;
 import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads and saves the pause of one job.
@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class JobPauses {
 
-	private static final Logger logger = LoggerFactory.getLogger(JobPauses.class);
+	private static final Logger logger = Loggers.get(JobPauses.class);
 
 	private final JobStateRepository repository;
 

@@ -2,6 +2,7 @@ package io.quorumlock.spring.schedule.run;
 
 import java.util.Objects;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.method.job.JobRunLocks;
 import io.quorumlock.spring.schedule.polling.DynamicJobOrigin;
 import io.quorumlock.spring.schedule.polling.JobPoller;
@@ -11,7 +12,6 @@ import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.timing.DynamicJobName;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A dynamic job that runs once for all instances. Each of its calls takes the same way as
@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  */
 final class CoordinatedDynamicJob implements DynamicJob, DynamicTask {
 
-	private static final Logger logger = LoggerFactory.getLogger(CoordinatedDynamicJob.class);
+	private static final Logger logger = Loggers.get(CoordinatedDynamicJob.class);
 
 	private final DynamicJobName name;
 

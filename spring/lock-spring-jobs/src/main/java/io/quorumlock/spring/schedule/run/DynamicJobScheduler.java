@@ -8,13 +8,13 @@ import java.util.function.Consumer;
 
 import io.quorumlock.LockName;
 import io.quorumlock.job.ScheduledJob;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.lock.key.KeyFormatter;
 import io.quorumlock.spring.schedule.scheduler.JobTrigger;
 import io.quorumlock.spring.schedule.scheduler.TaskSchedulerDecorator;
 import io.quorumlock.spring.schedule.timing.DynamicJobName;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationListener;
@@ -37,7 +37,7 @@ public final class DynamicJobScheduler implements ApplicationListener<ContextClo
 	/** The number of jobs from which a scheduler needs a concurrency limit. */
 	private static final int MANY = 100;
 
-	private static final Logger logger = LoggerFactory.getLogger(DynamicJobScheduler.class);
+	private static final Logger logger = Loggers.get(DynamicJobScheduler.class);
 
 	private final ApplicationContext context;
 

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import io.quorumlock.LockName;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.OnContention;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.call.MethodCall;
@@ -30,7 +31,6 @@ import io.quorumlock.spring.schedule.timing.TaskSchedules;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.support.AopUtils;
 
@@ -42,7 +42,7 @@ import org.springframework.aop.support.AopUtils;
  */
 final class ProgrammaticTaskDetector {
 
-	private static final Logger logger = LoggerFactory.getLogger(ProgrammaticTaskDetector.class);
+	private static final Logger logger = Loggers.get(ProgrammaticTaskDetector.class);
 
 	private final Supplier<JobStore> store;
 

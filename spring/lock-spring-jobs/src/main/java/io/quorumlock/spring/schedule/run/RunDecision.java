@@ -16,6 +16,7 @@ import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.polling.PollEvent;
@@ -29,7 +30,6 @@ import io.quorumlock.spring.schedule.timing.JobTiming;
 import io.quorumlock.spring.schedule.timing.Schedule;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -40,7 +40,7 @@ import org.slf4j.event.Level;
  */
 public final class RunDecision {
 
-	private static final Logger logger = LoggerFactory.getLogger(RunDecision.class);
+	private static final Logger logger = Loggers.get(RunDecision.class);
 
 	/** A delay that outlasts an ordinary restart or failover of the store. */
 	private static final Duration LONG_DELAY = Duration.ofMinutes(1);

@@ -13,6 +13,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.internal.EngineLease;
 import io.quorumlock.job.ScheduledRun;
 import io.quorumlock.job.internal.RunScope;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
@@ -28,7 +29,6 @@ import io.quorumlock.spring.schedule.timing.DueRun;
 import io.quorumlock.spring.time.TimeSource;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.NestedExceptionUtils;
 
@@ -43,7 +43,7 @@ import org.springframework.core.NestedExceptionUtils;
  */
 public final class ScheduledLease extends ForwardingLease implements RunScope.Carrier {
 
-	private static final Logger logger = LoggerFactory.getLogger(ScheduledLease.class);
+	private static final Logger logger = Loggers.get(ScheduledLease.class);
 
 	private final Lease lease;
 

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.job.internal.RunScope;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.call.MethodCall;
 import io.quorumlock.spring.schedule.scheduler.TaskCall;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.support.AopUtils;
 import org.springframework.scheduling.support.DelegatingErrorHandlingRunnable;
@@ -38,7 +38,7 @@ import org.springframework.scheduling.support.ScheduledMethodRunnable;
  */
 final class SkippingCallCheck {
 
-	private static final Logger logger = LoggerFactory.getLogger(SkippingCallCheck.class);
+	private static final Logger logger = Loggers.get(SkippingCallCheck.class);
 
 	/** Spring's schedulers wrap each task in this class. */
 	private static final String TASK = DelegatingErrorHandlingRunnable.class.getName();

@@ -7,8 +7,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.quorumlock.log.Loggers;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
@@ -21,7 +21,7 @@ import org.springframework.scheduling.support.TaskUtils;
  */
 final class ExtraCalls implements Executor {
 
-	private static final Logger logger = LoggerFactory.getLogger(ExtraCalls.class);
+	private static final Logger logger = Loggers.get(ExtraCalls.class);
 
 	private final TaskScheduler target;
 

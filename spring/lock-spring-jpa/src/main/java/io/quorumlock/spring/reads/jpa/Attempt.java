@@ -4,9 +4,9 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A statement that may fail without harm to the caller's transaction. On PostgreSQL, a
@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Attempt {
 
-	private static final Logger logger = LoggerFactory.getLogger(Attempt.class);
+	private static final Logger logger = Loggers.get(Attempt.class);
 
 	private final Connection connection;
 

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.quorumlock.log.Loggers;
 import org.hibernate.CacheMode;
 import org.hibernate.HibernateException;
 import org.hibernate.Session;
@@ -18,7 +19,6 @@ import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.exception.SQLGrammarException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Reads the columns of JPA entities for the refresh. It uses the caller's connection, but
@@ -34,7 +34,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EntityColumnReader {
 
-	private static final Logger logger = LoggerFactory.getLogger(EntityColumnReader.class);
+	private static final Logger logger = Loggers.get(EntityColumnReader.class);
 
 	private final Set<String> proven = ConcurrentHashMap.newKeySet();
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 
+import io.quorumlock.log.Loggers;
 import org.hibernate.JDBCException;
 import org.hibernate.dialect.DB2Dialect;
 import org.hibernate.dialect.Dialect;
@@ -24,7 +25,6 @@ import org.hibernate.persister.entity.EntityPersister;
 import org.hibernate.persister.entity.UnionSubclassEntityPersister;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Asks the database about the tables of the application's entities. The mapping does not
@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class EntityTableInspector {
 
-	private static final Logger logger = LoggerFactory.getLogger(EntityTableInspector.class);
+	private static final Logger logger = Loggers.get(EntityTableInspector.class);
 
 	private final Map<SelectableMapping, ColumnRounding> columns = new ConcurrentHashMap<>();
 

@@ -6,13 +6,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.reads.SessionCache;
 import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.hibernate.Version;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -27,7 +27,7 @@ import org.springframework.util.function.SingletonSupplier;
  */
 public final class PersistenceContexts implements SessionCache {
 
-	private static final Logger logger = LoggerFactory.getLogger(PersistenceContexts.class);
+	private static final Logger logger = Loggers.get(PersistenceContexts.class);
 
 	static final String READ_UNDER_LOCK = "Take the lock before the entities are read";
 

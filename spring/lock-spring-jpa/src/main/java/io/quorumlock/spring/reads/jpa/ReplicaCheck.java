@@ -8,13 +8,13 @@ import java.util.regex.Pattern;
 
 import javax.sql.DataSource;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.reads.jpa.EntityOrigins.Database;
 import io.quorumlock.sql.ConnectionUrls;
 import org.hibernate.ConnectionReleaseMode;
 import org.hibernate.engine.jdbc.connections.spi.ConnectionProvider;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -26,7 +26,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class ReplicaCheck {
 
-	private static final Logger logger = LoggerFactory.getLogger(ReplicaCheck.class);
+	private static final Logger logger = Loggers.get(ReplicaCheck.class);
 
 	/**
 	 * A URL with which the driver sends read-only transactions to a replica. MySQL's

@@ -15,11 +15,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.quorumlock.log.Loggers;
 import org.hibernate.dialect.PostgreSQLDialect;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Finds the tables of PostgreSQL whose rows can depend on the settings of a transaction.
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class TenantTables {
 
-	private static final Logger logger = LoggerFactory.getLogger(TenantTables.class);
+	private static final Logger logger = Loggers.get(TenantTables.class);
 
 	/** The last column has the text of a view, or of the policies and their functions. */
 	private static final String CATALOG = """

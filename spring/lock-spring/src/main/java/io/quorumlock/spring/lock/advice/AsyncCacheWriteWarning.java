@@ -10,6 +10,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.LockAccess;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.internal.LeaseScope;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.boot.RedisCacheWriters;
 import io.quorumlock.spring.method.AnnotatedMethodPointcut;
@@ -19,7 +20,6 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.MethodMatcher;
@@ -57,7 +57,7 @@ import org.springframework.util.StringUtils;
  */
 public final class AsyncCacheWriteWarning implements MethodInterceptor {
 
-	private static final Logger logger = LoggerFactory.getLogger(AsyncCacheWriteWarning.class);
+	private static final Logger logger = Loggers.get(AsyncCacheWriteWarning.class);
 
 	private static final MethodMatcher LOCKED = new AnnotatedMethodPointcut(DistributedLock.class, false);
 

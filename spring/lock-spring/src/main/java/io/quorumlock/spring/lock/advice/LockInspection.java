@@ -17,6 +17,7 @@ import io.quorumlock.LockPolicyException;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.OnContention;
 import io.quorumlock.annotation.OnUnavailable;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.spring.method.BeanFactoryMethodCheck;
 import io.quorumlock.spring.method.InvalidAnnotation;
@@ -26,7 +27,6 @@ import io.quorumlock.spring.method.ProxyInterceptionCheck;
 import io.quorumlock.spring.method.call.BeanMethod;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
@@ -38,7 +38,7 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
  */
 public final class LockInspection extends MethodInspection<LockDefinition> {
 
-	private static final Logger logger = LoggerFactory.getLogger(LockInspection.class);
+	private static final Logger logger = Loggers.get(LockInspection.class);
 
 	private final Manager manager;
 

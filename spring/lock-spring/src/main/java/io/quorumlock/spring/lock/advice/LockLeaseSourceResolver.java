@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
 import io.quorumlock.LockName;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.lock.key.CallKeys;
 import io.quorumlock.spring.method.call.CallLeaseSource;
@@ -17,7 +18,6 @@ import io.quorumlock.spring.method.job.JobSupport;
 import io.quorumlock.spring.method.job.MethodJob;
 import io.quorumlock.spring.method.job.RunLeaseSources;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.util.function.SingletonSupplier;
 
@@ -58,7 +58,7 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 
 	private final @Nullable Boolean formerArrayKeys;
 
-	private final WarnOnce warnOnce = new WarnOnce(LoggerFactory.getLogger(LockLeaseSourceResolver.class));
+	private final WarnOnce warnOnce = new WarnOnce(Loggers.get(LockLeaseSourceResolver.class));
 
 	/**
 	 * Creates a resolver.

@@ -9,12 +9,12 @@ import java.util.function.Consumer;
 import io.quorumlock.LockName;
 import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.lock.BlockReason;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.slf4j.spi.LoggingEventBuilder;
 
 /**
@@ -24,7 +24,7 @@ import org.slf4j.spi.LoggingEventBuilder;
  */
 public final class WouldHaveBlockedReporter {
 
-	private static final Logger logger = LoggerFactory.getLogger(WouldHaveBlockedReporter.class);
+	private static final Logger logger = Loggers.get(WouldHaveBlockedReporter.class);
 
 	private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
 

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Map;
 
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.ListenerKind;
@@ -13,7 +14,6 @@ import kotlin.reflect.KTypeParameter;
 import kotlin.reflect.full.KTypes;
 import kotlin.reflect.jvm.ReflectJvmMapping;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.context.event.EventListener;
 import org.springframework.core.KotlinDetector;
@@ -29,7 +29,7 @@ import org.springframework.util.ConcurrentReferenceHashMap;
  */
 final class KotlinNullability {
 
-	private static final Logger logger = LoggerFactory.getLogger(KotlinNullability.class);
+	private static final Logger logger = Loggers.get(KotlinNullability.class);
 
 	private static final Map<Method, Boolean> NEEDS_VALUE = new ConcurrentReferenceHashMap<>();
 

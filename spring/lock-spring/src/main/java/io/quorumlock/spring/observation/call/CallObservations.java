@@ -4,6 +4,7 @@ import java.util.function.Supplier;
 
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.observation.DefaultLockObservationConvention;
 import io.quorumlock.spring.observation.LockObservation;
@@ -12,7 +13,6 @@ import io.quorumlock.spring.observation.LockObservationConvention;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Starts the observations that {@link LockObservation} documents. If no observation
@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class CallObservations {
 
-	private static final Logger logger = LoggerFactory.getLogger(CallObservations.class);
+	private static final Logger logger = Loggers.get(CallObservations.class);
 
 	private static final LockObservationConvention DEFAULT = new DefaultLockObservationConvention();
 
