@@ -35,17 +35,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("gate")
 class WaitRulesTests {
 
-	private static final JavaClasses CLASSES = new ClassFileImporter()
+	static final JavaClasses CLASSES = new ClassFileImporter()
 		.withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
 		.withImportOption((location) -> !location.contains("/io/quorumlock/testkit/"))
 		.importPackages("io.quorumlock");
 
 	/**
-	 * The methods that only the threads of a store, of the events or of callbacks call.
+	 * The methods that only the threads of a store, the events, the log or callbacks
+	 * call.
 	 */
 	private static final List<String> ON_OWN_THREADS = List.of("EngineLoop.runInline", "Timers.runInline",
 			"LockEventPublisher.run", "EtcdCluster.await", "Probes.awaitResult", "EtcdWatchStream.follow",
-			"MemberClient.send", "MemberClient.lookUp", "ApplicationFactory.readInfo");
+			"MemberClient.send", "MemberClient.lookUp", "ApplicationFactory.readInfo", "LogQueue.next");
 
 	private static final Pattern HIDDEN_FUTURES = Pattern.compile("""
 			java.net.http.HttpClient.send | java.util.concurrent.ForkJoin\\w+.(invoke|quietly|help|await).*
