@@ -58,6 +58,7 @@ final class LockEventLoop implements AutoCloseable {
 			.eventExecutorGroup(this.group)
 			.timer(new LoopTimer(loop))
 			.addressResolverGroup(new HostResolver(lookup, lookupTimeout, this.timers))
+			.nettyCustomizer(IdleFailureHandler.INSTALLER)
 			.commandLatencyRecorder(CommandLatencyRecorder.disabled())
 			// The OpenTelemetry agent has set a tracer, which would trace every renewal
 			.tracing(Tracing.disabled())

@@ -8,6 +8,7 @@ import io.lettuce.core.TimeoutOptions;
 import io.quorumlock.redis.RedisAddress;
 import io.quorumlock.redis.connection.MappingClient;
 import io.quorumlock.redis.connection.MappingClient.Mapping;
+import io.quorumlock.redis.connection.SentinelLookupClient;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ final class NodeOptions {
 			@Nullable Mapping mapping) {
 		RedisClient client = (mapping != null)
 				? new MappingClient(loop.clientResources(), mapping, settings.handshakeTimeout(), loop.timers())
-				: RedisClient.create(loop.clientResources());
+				: new SentinelLookupClient(loop.clientResources(), loop.timers());
 		client.setOptions(apply(ClientOptions.builder())
 			.socketOptions(SocketOptions.builder().connectTimeout(settings.handshakeTimeout()).build())
 			.sslOptions(address.sslOptions())

@@ -135,10 +135,6 @@ final class ConnectionFailure {
 		if (cause instanceof RedisCommandExecutionException || message.startsWith("DENIED")) {
 			return ServerError.read(message);
 		}
-		if (message.startsWith("Cannot provide redisAddress using sentinel")) {
-			// Lettuce says this if a Sentinel has answered, but has named no primary
-			return new NodeProblem(Kind.REFUSED, ServerError.UNKNOWN_MASTER);
-		}
 		if (cause instanceof CredentialException) {
 			// Credentials providers write this message for users, so it is safe to show
 			return new NodeProblem(Kind.CREDENTIALS, String.valueOf(cause.getMessage()));

@@ -7,6 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.codec.StringCodec;
+import io.lettuce.core.output.MapOutput;
+import io.lettuce.core.protocol.CommandArgs;
+import io.lettuce.core.protocol.CommandType;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
@@ -62,11 +65,12 @@ final class LoneSentinelCheck {
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void ask() {
+		CommandArgs<String, String> question = new CommandArgs<>(StringCodec.UTF8).add("master").addValue(this.primary);
 		CompletableFuture.completedFuture(this.sentinel)
 			.thenCompose(this.credentials::resolve)
-			.thenCompose((uri) -> this.client.connectSentinelAsync(StringCodec.UTF8, uri.build()))
+			.thenCompose((uri) -> this.client.connectAsync(StringCodec.UTF8, uri.build()))
 			.thenCompose((connection) -> connection.async()
-				.master(this.primary)
+				.dispatch(CommandType.SENTINEL, new MapOutput<>(StringCodec.UTF8), question)
 				.whenComplete((state, failure) -> connection.closeAsync()))
 			.whenComplete((state, failure) -> this.thread.later(() -> report(state)));
 	}

@@ -22,7 +22,7 @@ import reactor.core.publisher.Mono;
  * {@code SocketAddressResolver} cannot do that here, because it may block and would run
  * on the engine's thread.
  */
-public final class MappingClient extends RedisClient {
+public final class MappingClient extends SentinelLookupClient {
 
 	private final Map<SocketAddress, SocketAddress> originals = new ConcurrentHashMap<>();
 
@@ -33,7 +33,7 @@ public final class MappingClient extends RedisClient {
 	private final Timers thread;
 
 	public MappingClient(ClientResources resources, Mapping mapping, Duration timeout, Timers thread) {
-		super(resources, new RedisURI());
+		super(resources, thread);
 		this.mapping = mapping;
 		this.timeout = timeout;
 		this.thread = thread;
