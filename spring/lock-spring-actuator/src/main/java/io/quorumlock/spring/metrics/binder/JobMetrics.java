@@ -2,7 +2,9 @@ package io.quorumlock.spring.metrics.binder;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 
@@ -40,6 +42,9 @@ public final class JobMetrics implements JobListener, SmartInitializingSingleton
 	private final JobCoordinator coordinator;
 
 	private final Ticker ticker;
+
+	/** The engine's thread may end a run, and must not wait for the registry. */
+	private final Map<List<String>, Timer> timers = new ConcurrentHashMap<>();
 
 	public JobMetrics(MeterRegistry registry, JobCoordinator coordinator, Ticker ticker) {
 		this.registry = registry;
@@ -81,8 +86,14 @@ public final class JobMetrics implements JobListener, SmartInitializingSingleton
 	}
 
 	private Timer timer(String job, Outcome outcome) {
-		return this.registry.timer(LockMeters.JOB_RUNS.getName(), Tag.JOB.asString(), job, Tag.OUTCOME.asString(),
-				LockMeters.value(outcome));
+		List<String> key = List.of(job, outcome.name());
+		Timer timer = this.timers.get(key);
+		if (timer == null) {
+			timer = this.registry.timer(LockMeters.JOB_RUNS.getName(), Tag.JOB.asString(), job, Tag.OUTCOME.asString(),
+					LockMeters.value(outcome));
+			this.timers.put(key, timer);
+		}
+		return timer;
 	}
 
 	private void timeGauge(LockMeters meter, String job, ToDoubleFunction<JobStatusAssembler> millis) {

@@ -3,6 +3,7 @@ package io.quorumlock.spring.metrics.binder;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
@@ -37,8 +38,7 @@ public final class LockMetrics implements MeterBinder {
 		Timer wakeUps = registry.timer(LockMeters.WAKEUPS_LATE.getName());
 		this.engine.monitor().listen((event) -> {
 			if (event instanceof LeaseEvent lease) {
-				names.computeIfAbsent(lease.lock().name(), (name) -> new LeaseMeters(registry, name))
-					.count(lease, Duration.ofNanos(this.engine.ticker().nanos() - began));
+				count(lease, Duration.ofNanos(this.engine.ticker().nanos() - began), names, registry);
 			}
 			else if (event instanceof NodeEvent node) {
 				nodes.count(node);
@@ -47,6 +47,27 @@ public final class LockMetrics implements MeterBinder {
 				wakeUps.record(wakeUp.late());
 			}
 		});
+	}
+
+	private void count(LeaseEvent event, Duration counting, Map<String, LeaseMeters> names, MeterRegistry registry) {
+		LeaseMeters known = names.get(event.lock().name());
+		if (known != null) {
+			known.count(event, counting);
+			return;
+		}
+		Runnable first = () -> names.computeIfAbsent(event.lock().name(), (name) -> new LeaseMeters(registry, name))
+			.count(event, counting);
+		if (!this.engine.timers().inThread()) {
+			first.run();
+			return;
+		}
+		try {
+			// Registering runs the application's filters, and waits for a monitor
+			this.engine.coordination().thread().callbacks().execute(first);
+		}
+		catch (RejectedExecutionException ex) {
+			// The application is shutting down
+		}
 	}
 
 }

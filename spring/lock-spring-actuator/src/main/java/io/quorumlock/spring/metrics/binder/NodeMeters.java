@@ -1,7 +1,9 @@
 package io.quorumlock.spring.metrics.binder;
 
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -42,6 +44,8 @@ final class NodeMeters {
 
 	private final LockMonitor monitor;
 
+	private final Map<String, EventMeters> nodes = new ConcurrentHashMap<>();
+
 	private final Map<String, Double> shares = new ConcurrentHashMap<>();
 
 	NodeMeters(MeterRegistry registry, LockMonitor monitor, int quorum) {
@@ -56,23 +60,27 @@ final class NodeMeters {
 	}
 
 	void count(NodeEvent event) {
+		EventMeters meters = this.nodes.get(event.node());
+		if (meters == null) {
+			return;
+		}
 		if (event instanceof NodeEvent.Renewed renewal) {
-			renewals(event.node(), RENEWED).increment();
-			margin(event.node()).record(renewal.margin());
+			meters.renewed().increment();
+			meters.margin().record(renewal.margin());
 			this.shares.put(event.node(), (double) renewal.margin().toNanos() / renewal.leaseTime().toNanos());
 		}
 		else if (event instanceof NodeEvent.RenewalFailed) {
-			renewals(event.node(), FAILED).increment();
+			meters.failed().increment();
 		}
 		else if (event instanceof NodeEvent.SessionGone) {
-			renewals(event.node(), GONE).increment();
+			meters.gone().increment();
 		}
 		else if (event instanceof NodeEvent.ClockAhead) {
-			counter(LockMeters.CLOCK_AHEAD, event.node()).increment();
+			meters.clockAhead().increment();
 		}
 		else if (event instanceof NodeEvent.Restarted restarted) {
-			counter(LockMeters.NODE_RESTARTS, event.node()).increment();
-			quarantines(event.node(), restarted.cause()).increment();
+			meters.restarts().increment();
+			Objects.requireNonNull(meters.quarantines().get(restarted.cause())).increment();
 		}
 	}
 
@@ -99,11 +107,11 @@ final class NodeMeters {
 	private void register(String node) {
 		// Register the counters now. A monitoring system would not see an increase in a
 		// counter that the first event creates
-		Stream.of(RENEWED, FAILED, GONE).forEach((outcome) -> renewals(node, outcome));
-		margin(node);
-		counter(LockMeters.CLOCK_AHEAD, node);
-		counter(LockMeters.NODE_RESTARTS, node);
-		Stream.of(QuarantineCause.values()).forEach((cause) -> quarantines(node, cause));
+		Map<QuarantineCause, Counter> quarantines = new EnumMap<>(QuarantineCause.class);
+		Stream.of(QuarantineCause.values()).forEach((cause) -> quarantines.put(cause, quarantines(node, cause)));
+		this.nodes.put(node,
+				new EventMeters(renewals(node, RENEWED), renewals(node, FAILED), renewals(node, GONE), margin(node),
+						counter(LockMeters.CLOCK_AHEAD, node), counter(LockMeters.NODE_RESTARTS, node), quarantines));
 		FunctionTimer
 			.builder(LockMeters.NODE_CALLS.getName(), this.monitor, (source) -> node(node).answered(),
 					(source) -> node(node).answerTime().toNanos(), TimeUnit.NANOSECONDS)
@@ -158,6 +166,14 @@ final class NodeMeters {
 
 	private static Tags tags(String node) {
 		return Tags.of(Tag.NODE.asString(), node);
+	}
+
+	/**
+	 * The meters that the events of a node update. The engine's thread must not look them
+	 * up, because the registry may run the application's filters and wait for a monitor.
+	 */
+	private record EventMeters(Counter renewed, Counter failed, Counter gone, Timer margin, Counter clockAhead,
+			Counter restarts, Map<QuarantineCause, Counter> quarantines) {
 	}
 
 }

@@ -128,6 +128,8 @@ class LockMetricsTests {
 		MeterRegistry late = new SimpleMeterRegistry();
 		new LockMetrics(this.engine).bindTo(late);
 		this.leases.get(0).release();
+		// The engine's thread leaves it to a callback thread to register the meters
+		this.cluster.pass(Duration.ofMillis(100));
 		assertThat(late.get("lock.waiting").gauge().value()).isZero();
 		assertThat(late.get("lock.held").gauge().value()).isEqualTo(1);
 		this.cluster.pass(SECOND);
@@ -147,6 +149,7 @@ class LockMetricsTests {
 		new LockMetrics(this.engine).bindTo(late);
 		this.cluster.pass(SECOND);
 		this.leases.get(0).release();
+		this.cluster.pass(SECOND);
 		assertThat(late.get("lock.held").gauge().value()).isZero();
 	}
 

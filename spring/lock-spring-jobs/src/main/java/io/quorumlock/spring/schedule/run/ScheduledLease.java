@@ -8,6 +8,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import io.quorumlock.Lease;
 import io.quorumlock.internal.EngineLease;
@@ -17,6 +18,7 @@ import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.lease.CallerLease;
 import io.quorumlock.spring.method.call.ForwardingLease;
 import io.quorumlock.spring.schedule.polling.ApplicationState;
+import io.quorumlock.spring.schedule.polling.JobHelperThreads;
 import io.quorumlock.spring.schedule.polling.JobPoller;
 import io.quorumlock.spring.schedule.polling.JobState;
 import io.quorumlock.spring.schedule.polling.PollEvent;
@@ -184,9 +186,15 @@ public final class ScheduledLease extends ForwardingLease implements RunScope.Ca
 				}
 				end();
 			});
-		return isOfLeader ? CompletableFuture.completedFuture(null)
-				: released.acceptEither(save.postponed(), (either) -> {
-				});
+		if (isOfLeader) {
+			return CompletableFuture.completedFuture(null);
+		}
+		// The engine's thread postpones the save, and must not run what the caller does
+		// next
+		CompletableFuture<Void> postponed = save.postponed()
+			.thenApplyAsync(Function.identity(), (task) -> JobHelperThreads.start(this.time, task));
+		return released.acceptEither(postponed, (either) -> {
+		});
 	}
 
 	@Override
