@@ -7,9 +7,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.BooleanSupplier;
 
+import io.quorumlock.log.Loggers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Records that an {@link Error} has interrupted a change to the state of an engine, and
@@ -28,7 +28,7 @@ public final class EngineBreakdown {
 	/** For timers that pass errors on to a test. It ignores all reports and steps. */
 	public static final EngineBreakdown NEVER = new EngineBreakdown(() -> false);
 
-	private static final Logger logger = LoggerFactory.getLogger(EngineBreakdown.class);
+	private static final Logger logger = Loggers.get(EngineBreakdown.class);
 
 	private final BooleanSupplier wakeEngine;
 

@@ -11,6 +11,8 @@ final class EngineTaskRunner {
 
 	private static final Logger logger = Loggers.get(EngineTaskRunner.class);
 
+	private static final LogThrottle failures = new LogThrottle(logger);
+
 	private EngineTaskRunner() {
 	}
 
@@ -36,7 +38,9 @@ final class EngineTaskRunner {
 		catch (Exception ex) {
 			boolean cameTooLate = ex instanceof RejectedExecutionException && executor.isShutdown();
 			if (!cameTooLate) {
-				logger.error("A task of the lock engine failed unexpectedly. Please report this as a bug", ex);
+				failures.atError()
+					.setCause(ex)
+					.log("A task of the lock engine failed unexpectedly. Please report this as a bug");
 			}
 		}
 	}

@@ -21,6 +21,8 @@ public record EngineThread(Ticker ticker, Timers timers, Executor callbacks) {
 
 	private static final Logger logger = Loggers.get(EngineThread.class);
 
+	private static final LogThrottle failures = new LogThrottle(logger);
+
 	/** Returns the time on the monotonic clock. */
 	public long nanos() {
 		return this.ticker.nanos();
@@ -56,8 +58,10 @@ public record EngineThread(Ticker ticker, Timers timers, Executor callbacks) {
 				callback.run();
 			}
 			catch (RuntimeException ex) {
-				logger.error("A callback, such as one passed to Lease.onLost(), threw an exception. "
-						+ "Handle the exception in the callback", ex);
+				failures.atError()
+					.setCause(ex)
+					.log("A callback, such as one passed to Lease.onLost(), threw an exception. "
+							+ "Handle the exception in the callback");
 			}
 		});
 	}

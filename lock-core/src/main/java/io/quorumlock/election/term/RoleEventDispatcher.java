@@ -14,6 +14,7 @@ import io.quorumlock.election.EventStamp;
 import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.time.DaemonThreads;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
 
@@ -26,6 +27,8 @@ public final class RoleEventDispatcher {
 	private static final Logger logger = Loggers.get(RoleEventDispatcher.class);
 
 	private static final long IDLE = Long.MIN_VALUE;
+
+	private final LogThrottle failures = new LogThrottle(logger);
 
 	private final String role;
 
@@ -94,7 +97,7 @@ public final class RoleEventDispatcher {
 				this.listener.onEvent(stamped);
 			}
 			catch (RuntimeException | Error ex) {
-				logger.atError()
+				this.failures.atError()
 					.addKeyValue("role", this.role)
 					.addKeyValue("term", term)
 					.setCause(ex)
@@ -121,7 +124,7 @@ public final class RoleEventDispatcher {
 			this.executor.execute(() -> run(task));
 		}
 		catch (RejectedExecutionException ex) {
-			logger.atWarn()
+			this.failures.atWarn()
 				.addKeyValue("role", this.role)
 				.log("The listeners of role '{}' miss an event, because the executor for events rejected it. "
 						+ "Check whether that executor is full or was shut down too early", this.role);

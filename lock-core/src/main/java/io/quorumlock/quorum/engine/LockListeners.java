@@ -6,6 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.log.Loggers;
+import io.quorumlock.time.LogThrottle;
 import org.slf4j.Logger;
 
 /**
@@ -15,6 +16,8 @@ import org.slf4j.Logger;
 final class LockListeners implements LockListener {
 
 	private static final Logger logger = Loggers.get(LockListeners.class);
+
+	private final LogThrottle failures = new LogThrottle(logger);
 
 	private final List<LockListener> listeners;
 
@@ -38,10 +41,12 @@ final class LockListeners implements LockListener {
 		}
 	}
 
-	private static void log(LockEvent event, Throwable ex) {
+	private void log(LockEvent event, Throwable ex) {
 		try {
-			logger.error("A listener threw an exception for {}. The other listeners still get the event. Handle "
-					+ "the exception in the listener", event, ex);
+			this.failures.atError()
+				.setCause(ex)
+				.log("A listener threw an exception for {}. The other listeners still get the event. Handle "
+						+ "the exception in the listener", event);
 		}
 		catch (OutOfMemoryError again) {
 			// The state of the engine is intact, so its task must go on

@@ -14,6 +14,7 @@ import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.lease.CallerLease;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,7 +35,17 @@ final class LockLog implements LockListener {
 	 */
 	private static final long WARNING_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+	/**
+	 * How many lost locks, and how many abandoned ones, are warnings before only one a
+	 * minute is. An outage ends all leases at once, and there may be thousands.
+	 */
+	private static final int BURST = 100;
+
 	private final String instanceId;
+
+	private final LogThrottle losses;
+
+	private final LogThrottle leaks;
 
 	private final Ticker ticker;
 
@@ -62,6 +73,8 @@ final class LockLog implements LockListener {
 		this.ticker = ticker;
 		this.mayWarnAt = ticker.nanos();
 		this.instanceId = instanceId;
+		this.losses = new LogThrottle(logger, ticker, BURST);
+		this.leaks = new LogThrottle(logger, ticker, BURST);
 	}
 
 	@Override
@@ -99,7 +112,7 @@ final class LockLog implements LockListener {
 	}
 
 	private void lost(LeaseEvent.Lost loss) {
-		about(logger.atWarn(), loss.lock()).addKeyValue("token", loss.token().value())
+		about(this.losses.atWarn(), loss.lock()).addKeyValue("token", loss.token().value())
 			.addKeyValue("instance", this.instanceId)
 			.addKeyValue("cause", value(loss.cause()))
 			.log("Lost lock '{}' with token {}, held for {} ms: it {}. Another caller may get the lock while this "
@@ -131,7 +144,7 @@ final class LockLog implements LockListener {
 
 	/** Logs a lock whose thread has ended without releasing it. */
 	void abandoned(CallerLease callerLease, Thread thread) {
-		about(logger.atWarn(), callerLease.lock()).addKeyValue("token", callerLease.token())
+		about(this.leaks.atWarn(), callerLease.lock()).addKeyValue("token", callerLease.token())
 			.addKeyValue("instance", this.instanceId)
 			.log("Thread {} has ended without releasing lock '{}' with token {}, acquired {} s ago: the lock stays "
 					+ "taken until its lease is closed. Close leases in a finally block or with try-with-resources. "

@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.quorumlock.log.Loggers;
 import io.quorumlock.time.EngineBreakdown;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
 
@@ -16,6 +17,8 @@ import org.slf4j.Logger;
 public final class BatchingTimers implements Timers {
 
 	private static final Logger logger = Loggers.get(BatchingTimers.class);
+
+	private final LogThrottle failures = new LogThrottle(logger);
 
 	private final Timers timers;
 
@@ -41,7 +44,9 @@ public final class BatchingTimers implements Timers {
 				task.run();
 			}
 			catch (RuntimeException ex) {
-				logger.error("Sending a batch to the lock store failed unexpectedly. Please report this as a bug", ex);
+				this.failures.atError()
+					.setCause(ex)
+					.log("Sending a batch to the lock store failed unexpectedly. Please report this as a bug");
 			}
 		}
 	}

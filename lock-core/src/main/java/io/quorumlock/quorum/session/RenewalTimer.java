@@ -7,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.quorumlock.log.Loggers;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import org.slf4j.Logger;
@@ -22,6 +23,8 @@ public final class RenewalTimer {
 
 	/** A delay that counts as late, because it is unusual even on a busy machine. */
 	private static final long LATE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+	private final LogThrottle failures = new LogThrottle(logger);
 
 	private final Timers timers;
 
@@ -78,8 +81,10 @@ public final class RenewalTimer {
 			watchdog.wake();
 		}
 		catch (RuntimeException ex) {
-			logger.error("The renewal of locks failed unexpectedly, and is tried again at the next interval. "
-					+ "Please report this as a bug", ex);
+			this.failures.atError()
+				.setCause(ex)
+				.log("The renewal of locks failed unexpectedly, and is tried again at the next interval. "
+						+ "Please report this as a bug");
 		}
 	}
 

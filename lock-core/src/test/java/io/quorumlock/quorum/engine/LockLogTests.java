@@ -52,6 +52,28 @@ class LockLogTests {
 	}
 
 	@Test
+	void onlyTheFirstHundredLossesOfAnOutageAreWarnings() {
+		for (int i = 0; i < 120; i++) {
+			new Call(this.client, LeaseRequest.of(LockName.of("orders", "key-" + i)));
+		}
+		this.cluster.pass(SECOND);
+		this.cluster.hosts().forEach(SimulatedHost::stop);
+		this.cluster.pass(Duration.ofSeconds(40));
+		assertThat(this.log.warnings()).hasSize(100);
+		assertThat(this.log.lines()).filteredOn((line) -> line.startsWith("DEBUG Lost lock")).hasSize(20);
+	}
+
+	@Test
+	void listenerThatRunsOutOfMemoryCostsNoCall() {
+		this.client.manager().engine().monitor().listen((event) -> {
+			throw new OutOfMemoryError("logged, as this test wants it");
+		});
+		Call call = new Call(this.client);
+		this.cluster.pass(SECOND);
+		assertThat(call.lease().isHeld()).isTrue();
+	}
+
+	@Test
 	void forcedReleaseIsAWarning() {
 		Call call = new Call(this.client, LeaseRequest.of(LockName.of("orders")));
 		this.cluster.pass(SECOND);

@@ -4,6 +4,7 @@ import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
 import io.quorumlock.spring.transaction.FenceTimeoutException;
 import io.quorumlock.spring.transaction.TransactionTimedOutAtFenceException;
+import io.quorumlock.time.LogThrottle;
 import org.slf4j.Logger;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -31,6 +32,8 @@ class TransactionalLockExceptionHandler extends LockExceptionHandler {
 
 	private static final Logger logger = Loggers.get(TransactionalLockExceptionHandler.class);
 
+	private final LogThrottle failures = new LogThrottle(logger);
+
 	@ExceptionHandler
 	ResponseEntity<ProblemDetail> handle(FenceTimeoutException ex) {
 		return blocked(ex);
@@ -44,8 +47,8 @@ class TransactionalLockExceptionHandler extends LockExceptionHandler {
 	/**
 	 * Spring does not log a handled exception, whose message names the session to end.
 	 */
-	private static ResponseEntity<ProblemDetail> blocked(RuntimeException ex) {
-		logger.warn("A web request has failed. {}", ex.getMessage());
+	private ResponseEntity<ProblemDetail> blocked(RuntimeException ex) {
+		this.failures.atWarn().log("A web request has failed. {}", ex.getMessage());
 		return retryLater(HttpStatus.CONFLICT,
 				"The resource is still locked by an earlier operation. Try again later.");
 	}

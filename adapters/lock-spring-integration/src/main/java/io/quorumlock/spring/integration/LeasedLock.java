@@ -13,6 +13,7 @@ import io.quorumlock.LockNotAcquiredException;
 import io.quorumlock.internal.EngineLease;
 import io.quorumlock.internal.LibraryRequest;
 import io.quorumlock.log.Loggers;
+import io.quorumlock.time.LogThrottle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -28,6 +29,8 @@ import org.springframework.integration.support.locks.DistributedLock;
 final class LeasedLock implements DistributedLock {
 
 	private static final Logger logger = Loggers.get(LeasedLock.class);
+
+	private static final LogThrottle abandonedLocks = new LogThrottle(logger);
 
 	/**
 	 * How long each attempt of an unlimited wait lasts. If the store is unavailable at
@@ -224,8 +227,9 @@ final class LeasedLock implements DistributedLock {
 		this.lease = null;
 		this.pool.released(this);
 		if (abandoned != null) {
-			logger.warn("Thread {} ended without unlocking lock '{}', which is free again now. Unlock it in a finally "
-					+ "block", owner.getName(), this.name);
+			abandonedLocks.atWarn()
+				.log("Thread {} ended without unlocking lock '{}', which is free again now. Unlock it in a finally "
+						+ "block", owner.getName(), this.name);
 			abandoned.release();
 		}
 		this.local.takeAway();

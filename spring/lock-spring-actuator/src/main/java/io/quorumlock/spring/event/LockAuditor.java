@@ -152,7 +152,7 @@ public final class LockAuditor {
 			this.publisher.publishEvent(new AuditApplicationEvent(time, this.principal, type, data));
 			this.failing = false;
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | Error ex) {
 			this.missed++;
 			if (!this.failing) {
 				// Log only the first failure in a row, because there may be hundreds of

@@ -12,12 +12,14 @@ import java.util.concurrent.locks.LockSupport;
 import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.event.ForceAsked;
 import io.quorumlock.event.ForcedReleaseRequested;
+import io.quorumlock.event.LeaseEvent;
 import io.quorumlock.event.LockEvent;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.schedule.run.JobCommand;
 import io.quorumlock.time.DaemonThreads;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +30,18 @@ import org.springframework.context.event.EventListener;
 
 /**
  * Publishes the events of locks and of the store as Spring application events. It uses
- * its own thread, so that a lock never waits for a listener or a disk. If listeners are
- * so slow that the queue fills up, further events are dropped and counted.
+ * its own thread, so that a lock never waits for a listener or a disk. If events arise
+ * faster than it publishes them and the queue fills up, further events are dropped and
+ * counted.
  */
 public final class LockEventPublisher implements LockListener, AutoCloseable {
 
 	private static final Logger logger = Loggers.get(LockEventPublisher.class);
 
 	private static final int CAPACITY = 10_000;
+
+	/** The least time between two warnings about dropped events. */
+	private static final long WARNING_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -44,6 +50,8 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 	 * it waited at the queue instead, each call with a lock would have to wake it twice.
 	 */
 	private static final long GATHER_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	private final LogThrottle failures = new LogThrottle(logger);
 
 	private final ApplicationEventPublisher publisher;
 
@@ -55,7 +63,18 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 
 	private final AtomicLong dropped = new AtomicLong();
 
+	/**
+	 * How many dropped events were refusals because a lock was taken, since the last
+	 * warning.
+	 */
+	private final AtomicLong droppedRefusals = new AtomicLong();
+
 	private final Thread thread;
+
+	/** The dropped events since the last warning. Only the own thread uses it. */
+	private long unreported;
+
+	private long mayWarnAt;
 
 	private volatile boolean closed;
 
@@ -63,6 +82,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		this.publisher = publisher;
 		this.auditor = auditor;
 		this.ticker = ticker;
+		this.mayWarnAt = ticker.nanos();
 		this.thread = DaemonThreads.thread(this::run, "lock-events");
 		this.thread.start();
 	}
@@ -70,7 +90,7 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 	@Override
 	public void onEvent(LockEvent event) {
 		Instant time = this.ticker.now().truncatedTo(ChronoUnit.MILLIS);
-		submit(() -> {
+		boolean isQueued = submit(() -> {
 			if (this.auditor != null) {
 				this.auditor.onEvent(time, event);
 			}
@@ -80,6 +100,10 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 				publish(legacy);
 			}
 		});
+		if (!isQueued && event instanceof LeaseEvent.Refused refusal
+				&& refusal.reason() == LeaseEvent.Reason.CONTENDED) {
+			this.droppedRefusals.incrementAndGet();
+		}
 	}
 
 	/** Audits a change of leadership. */
@@ -101,15 +125,17 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		}
 	}
 
-	private void submit(Runnable task) {
-		if (!this.queue.offer(task)) {
+	private boolean submit(Runnable task) {
+		boolean isQueued = this.queue.offer(task);
+		if (!isQueued) {
 			this.dropped.incrementAndGet();
 		}
+		return isQueued;
 	}
 
 	private void run() {
-		try {
-			while (!this.closed || !this.queue.isEmpty()) {
+		while (!this.closed || !this.queue.isEmpty()) {
+			try {
 				Runnable next = this.queue.poll(1, TimeUnit.SECONDS);
 				if (next != null) {
 					reportDropped();
@@ -119,20 +145,36 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 					}
 				}
 			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+				return;
+			}
+			catch (OutOfMemoryError ex) {
+				// That costs at most this event
+				LockSupport.parkNanos(GATHER_NANOS);
+			}
 		}
 	}
 
 	private void reportDropped() {
 		long count = this.dropped.getAndSet(0);
-		if (count > 0) {
-			logger.warn("{} lock events were dropped, because their listeners or the audit repository are too slow. "
-					+ "Locks are not affected. Move slow work out of the listeners", count);
-			if (this.auditor != null) {
-				this.auditor.missed(count);
-			}
+		if (count > 0 && this.auditor != null) {
+			this.auditor.missed(count);
+		}
+		this.unreported += count;
+		if (this.unreported > 0 && this.ticker.nanos() - this.mayWarnAt >= 0) {
+			this.mayWarnAt = this.ticker.nanos() + WARNING_PAUSE_NANOS;
+			long refusals = this.droppedRefusals.getAndSet(0);
+			String loop = (refusals > 0)
+					? "Among them were " + refusals + " refusals of a taken lock. If callers retry "
+							+ "such a lock in a loop, give them a wait time instead. "
+					: "";
+			logger.warn(
+					"{} lock events were dropped, because they arose faster than they could be published. Locks are "
+							+ "not affected. {}If the application has listeners of lock events or an audit repository, "
+							+ "move slow work out of them. This is logged at most once a minute",
+					this.unreported, loop);
+			this.unreported = 0;
 		}
 	}
 
@@ -155,9 +197,11 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 		try {
 			this.publisher.publishEvent(event);
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | Error ex) {
 			if (!this.closed) {
-				logger.error("A listener threw an exception for {}. Handle the exception in the listener", event, ex);
+				this.failures.atError()
+					.setCause(ex)
+					.log("A listener threw an exception for {}. Handle the exception in the listener", event);
 			}
 		}
 	}

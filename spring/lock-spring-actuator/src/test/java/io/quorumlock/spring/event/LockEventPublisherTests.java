@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.FencingToken;
@@ -140,6 +141,60 @@ class LockEventPublisherTests {
 		assertThat(audited).hasSize(10_002);
 		assertThat(audited.get(1).getType()).isEqualTo("LOCK_EVENTS_MISSED");
 		assertThat(audited.get(1).getData()).containsEntry("count", "2000");
+	}
+
+	@Test
+	void floodOfRefusalsIsOneWarningThatNamesThem() {
+		Semaphore allowed = new Semaphore(0);
+		Ticker standing = new Ticker() {
+			@Override
+			public long nanos() {
+				return 0;
+			}
+
+			@Override
+			public long wallMicros() {
+				return 0;
+			}
+		};
+		try (Warnings warnings = new Warnings(LockEventPublisher.class);
+				LockEventPublisher publisher = new LockEventPublisher((event) -> {
+					this.published.add(event);
+					allowed.acquireUninterruptibly();
+				}, null, standing)) {
+			refuse(publisher, 1);
+			awaitPublished(1);
+			refuse(publisher, 10_000);
+			for (int round = 2; round <= 5; round++) {
+				refuse(publisher, 50);
+				allowed.release();
+				awaitPublished(round);
+			}
+			allowed.release(Integer.MAX_VALUE);
+			assertThat(warnings.messages()).singleElement()
+				.asString()
+				.startsWith("50 lock events were dropped, because they arose faster than they could be published")
+				.contains("50 refusals of a taken lock", "give them a wait time");
+		}
+	}
+
+	private static void refuse(LockEventPublisher publisher, int times) {
+		for (int i = 0; i < times; i++) {
+			publisher.onEvent(new LeaseEvent.Refused(ORDER, MILLI, Reason.CONTENDED));
+		}
+	}
+
+	@Test
+	void listenerThatRunsOutOfMemoryStopsNothingAndIsLoggedWithinLimits() {
+		try (Warnings errors = new Warnings(LockEventPublisher.class);
+				LockEventPublisher publisher = new LockEventPublisher((event) -> {
+					this.published.add(event);
+					throw new OutOfMemoryError("logged, as this test wants it");
+				}, null, Ticker.system())) {
+			refuse(publisher, 100);
+			awaitPublished(100);
+			assertThat(errors.messages()).hasSizeBetween(10, 20);
+		}
 	}
 
 	@Test

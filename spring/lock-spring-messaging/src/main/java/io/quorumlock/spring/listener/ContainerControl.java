@@ -9,6 +9,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.leader.StoppedContainer;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.NonBlockingMarker;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Waits;
@@ -59,6 +60,8 @@ final class ContainerControl {
 	private static final Duration POLL = Duration.ofMillis(2);
 
 	private static final Logger logger = Loggers.get(ContainerControl.class);
+
+	private final LogThrottle failedStarts = new LogThrottle(logger);
 
 	private final ManagedContainer container;
 
@@ -332,7 +335,7 @@ final class ContainerControl {
 			this.wasRunning = true;
 		}
 		catch (RuntimeException | LinkageError ex) {
-			logger.atError()
+			this.failedStarts.atError()
 				.addKeyValue("role", role())
 				.setCause(ex)
 				.log("Could not start {}. No other instance consumes its messages while this one leads role '{}'. "

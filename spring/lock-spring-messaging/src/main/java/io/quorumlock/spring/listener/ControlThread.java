@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.election.Leadership;
 import io.quorumlock.log.Loggers;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
 
@@ -26,6 +27,8 @@ final class ControlThread {
 	private static final Duration INTERVAL = Duration.ofMillis(250);
 
 	private static final Logger logger = Loggers.get(ControlThread.class);
+
+	private final LogThrottle failures = new LogThrottle(logger);
 
 	private final ContainerControl control;
 
@@ -75,8 +78,10 @@ final class ControlThread {
 			step.accept(this.control);
 		}
 		catch (RuntimeException | LinkageError ex) {
-			logger.error("Could not start or stop {}. Look at the cause, and restart this instance if the container "
-					+ "does not follow its role", this.control.container().name(), ex);
+			this.failures.atError()
+				.setCause(ex)
+				.log("Could not start or stop {}. Look at the cause, and restart this instance if the container "
+						+ "does not follow its role", this.control.container().name());
 		}
 	}
 

@@ -10,12 +10,12 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.fence.SharedFenceTable;
 import io.quorumlock.jdbc.store.Schema;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.transaction.FenceCleanup.Scheduler;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Creates the fence table of one {@code DataSource} again after it has been dropped, or
@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
  */
 final class FenceTableRepair {
 
-	private static final Logger logger = LoggerFactory.getLogger(TransactionFence.class);
+	private static final Logger logger = Loggers.get(TransactionFence.class);
 
 	private static final Duration PAUSE = Duration.ofSeconds(1);
 

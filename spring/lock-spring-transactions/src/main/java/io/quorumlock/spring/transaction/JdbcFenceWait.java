@@ -11,6 +11,7 @@ import io.quorumlock.Lease;
 import io.quorumlock.jdbc.fence.FenceBlockerFinder;
 import io.quorumlock.jdbc.fence.FenceCheck;
 import io.quorumlock.log.Loggers;
+import io.quorumlock.time.LogThrottle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -65,19 +66,19 @@ final class JdbcFenceWait {
 	}
 
 	/** Warns of a long wait. This method uses another thread and another connection. */
-	void warn(Lease lease, DataSource dataSource) {
+	void warn(Lease lease, DataSource dataSource, LogThrottle log) {
 		FenceBlockerFinder known = this.finder;
 		List<String> possible = (known != null) ? search(known, dataSource) : List.of();
 		List<String> certain = this.blocking;
 		String sessions = possible.isEmpty() ? ", or by a slow database"
 				: ", probably " + String.join("; or ", possible);
-		logger.warn(
-				"A transaction under lock '{}' is blocked by an open transaction of a former holder{}. It goes on when "
-						+ "that transaction ends, or fails after 'lock.fence-wait-time'. If the former holder is "
-						+ "frozen, terminate its database session. A backup or a maintenance command that locks the "
-						+ "fence table blocks in the same way{}",
-				lease.lock(), certain.isEmpty() ? sessions : ": " + String.join("; ", certain),
-				(known != null && certain.isEmpty() && possible.size() != 1) ? searchAdvice(known) : "");
+		log.atWarn()
+			.log("A transaction under lock '{}' is blocked by an open transaction of a former holder{}. It goes on "
+					+ "when that transaction ends, or fails after 'lock.fence-wait-time'. If the former holder is "
+					+ "frozen, terminate its database session. A backup or a maintenance command that locks the "
+					+ "fence table blocks in the same way{}", lease.lock(),
+					certain.isEmpty() ? sessions : ": " + String.join("; ", certain),
+					(known != null && certain.isEmpty() && possible.size() != 1) ? searchAdvice(known) : "");
 	}
 
 	/** Notes the sessions that are known to block, or else returns those that may. */

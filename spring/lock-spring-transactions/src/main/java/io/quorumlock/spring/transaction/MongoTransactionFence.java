@@ -21,6 +21,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.mongodb.store.MongoFence;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -56,6 +57,8 @@ import org.springframework.util.ReflectionUtils;
 public final class MongoTransactionFence implements NonJdbcFence {
 
 	private static final Logger logger = Loggers.get(MongoTransactionFence.class);
+
+	private final LogThrottle blockedWarnings = new LogThrottle(logger);
 
 	/** The open transactions of each thread that may write, including suspended ones. */
 	private final ThreadLocal<List<Transaction>> open = ThreadLocal.withInitial(ArrayList::new);
@@ -244,8 +247,8 @@ public final class MongoTransactionFence implements NonJdbcFence {
 	 * @param isLatest the request, which gets the seconds that it may take
 	 */
 	private void requireLatest(Entry entry, FenceWait wait, IntPredicate isLatest) {
-		Runnable cancel = this.later.run(() -> logger
-			.warn("A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
+		Runnable cancel = this.later.run(() -> this.blockedWarnings.atWarn()
+			.log("A MongoDB transaction under lock '{}' is blocked, probably by an open transaction of a former "
 					+ "holder. It goes on when that transaction ends, or fails after 'lock.fence-wait-time'. It "
 					+ "may also be waiting for a new primary. If that happens often, look for instances that "
 					+ "freeze, and for transactions that outlast their lock", entry.lease().lock()));

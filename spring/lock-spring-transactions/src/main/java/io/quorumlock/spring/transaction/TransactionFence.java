@@ -27,8 +27,10 @@ import io.quorumlock.jdbc.fence.FenceConflictException;
 import io.quorumlock.jdbc.fence.FenceTable;
 import io.quorumlock.jdbc.fence.SharedToken;
 import io.quorumlock.jdbc.fence.UnreachableFenceException;
+import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.lease.QuorumLease;
 import io.quorumlock.spring.method.DeclaredNames;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,8 @@ public final class TransactionFence {
 	private final UnfencedTransactionWarnings unfenced = new UnfencedTransactionWarnings();
 
 	private final UnfencedReaderWarning lateReaders = new UnfencedReaderWarning();
+
+	private final LogThrottle blocked = new LogThrottle(Loggers.get(TransactionFence.class));
 
 	/**
 	 * The token that the readers of each reader slot share, for as long as the slot is
@@ -367,7 +371,7 @@ public final class TransactionFence {
 		Fence.State ofNew = lease.lock().isRole() ? Fence.State.ONE_OF_SEVERAL : Fence.State.NEW;
 		Fence.State state = transaction.isNew() ? ofNew : Fence.State.RUNNING;
 		List<FenceTable> passed = this.fenced.tables(lease, transaction.bean());
-		Runnable cancel = this.later.run(() -> wait.warn(lease, transaction.dataSource()));
+		Runnable cancel = this.later.run(() -> wait.warn(lease, transaction.dataSource(), this.blocked));
 		try {
 			for (Map<String, Long> tokens : FenceTokenSelector.of(lease, this.names)) {
 				wait.enters(tokens.keySet().iterator().next());

@@ -9,6 +9,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.time.DaemonThreads;
 import io.quorumlock.time.Entropy;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
 import io.quorumlock.time.Waits;
@@ -27,6 +28,8 @@ import org.springframework.core.task.VirtualThreadTaskExecutor;
 public final class SystemTimeSource implements TimeSource, DisposableBean {
 
 	private static final Logger logger = Loggers.get(SystemTimeSource.class);
+
+	private static final LogThrottle failures = new LogThrottle(logger);
 
 	private static final Duration IDLE_TIME = Duration.ofSeconds(1);
 
@@ -90,7 +93,7 @@ public final class SystemTimeSource implements TimeSource, DisposableBean {
 			task.run();
 		}
 		catch (RuntimeException | Error ex) {
-			logger.error("A timer of the lock library failed. Please report this as a bug", ex);
+			failures.atError().setCause(ex).log("A timer of the lock library failed. Please report this as a bug");
 		}
 	}
 

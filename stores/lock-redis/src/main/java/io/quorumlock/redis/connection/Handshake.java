@@ -32,7 +32,7 @@ final class Handshake {
 			RedisNodeSettings settings, ServerIdentityTracker servers) {
 		CompletionStage<String> run = commands.info().thenApply((info) -> {
 			ServerInfo server = ServerInfo.parse(info);
-			String id = server.requireFit(node, settings);
+			String id = server.requireFit(node, settings, (risk) -> servers.addRisk(node, risk));
 			servers.claim(id, node);
 			servers.setPersistent(node, "1".equals(server.values().get("aof_enabled")));
 			servers.setClustered(node, "1".equals(server.values().get("cluster_enabled")));

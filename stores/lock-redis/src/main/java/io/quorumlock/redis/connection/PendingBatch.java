@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.Operation;
+import io.quorumlock.time.LogThrottle;
 import org.slf4j.Logger;
 
 /**
@@ -14,6 +15,8 @@ import org.slf4j.Logger;
 final class PendingBatch {
 
 	private static final Logger logger = Loggers.get(PendingBatch.class);
+
+	private static final LogThrottle failures = new LogThrottle(logger);
 
 	final List<Operation> operations;
 
@@ -53,7 +56,9 @@ final class PendingBatch {
 		}
 		catch (RuntimeException ex) {
 			// Logs the exception, because Lettuce's future would swallow it
-			logger.error("Handling the answer of a Redis server failed. Please report this as a bug", ex);
+			failures.atError()
+				.setCause(ex)
+				.log("Handling the answer of a Redis server failed. Please report this as a bug");
 		}
 	}
 

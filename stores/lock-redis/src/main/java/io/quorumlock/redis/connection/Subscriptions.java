@@ -16,6 +16,7 @@ import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.ReconnectScheduler;
 import io.quorumlock.redis.script.LeaseScript;
 import io.quorumlock.redis.server.RedisNodeSettings;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,6 +38,8 @@ final class Subscriptions {
 	private static final int SILENCES_PER_PING = 6;
 
 	private static final String SUBSCRIBING = "subscribing to messages";
+
+	private final LogThrottle bugs = new LogThrottle(logger);
 
 	private final String node;
 
@@ -208,7 +211,7 @@ final class Subscriptions {
 		}
 		catch (RuntimeException ex) {
 			// Logs the exception, because Lettuce would swallow it
-			logger.atError()
+			this.bugs.atError()
 				.addKeyValue("node", this.node)
 				.setCause(ex)
 				.log("Handling a message from the Redis server '{}' failed. Please report this as a bug", this.node);

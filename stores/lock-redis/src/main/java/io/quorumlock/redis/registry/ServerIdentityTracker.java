@@ -41,6 +41,8 @@ public final class ServerIdentityTracker {
 	/** The nodes whose servers hide a failover from scripts. */
 	private final Set<String> hiding = ConcurrentHashMap.newKeySet();
 
+	private final Set<List<String>> risks = ConcurrentHashMap.newKeySet();
+
 	private final @Nullable NodeSetGuard guard;
 
 	/**
@@ -175,6 +177,14 @@ public final class ServerIdentityTracker {
 	 */
 	public boolean isPersistent(String node) {
 		return this.persistent.getOrDefault(node, false);
+	}
+
+	/**
+	 * Records a risky setting of the server of a node, which each connection finds again.
+	 * @return whether it was not known before
+	 */
+	public boolean addRisk(String node, String risk) {
+		return this.risks.add(List.of(node, risk));
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.quorumlock.redis.script;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import io.quorumlock.log.Loggers;
 import io.quorumlock.node.NodeProblem;
@@ -36,12 +37,13 @@ public record ServerInfo(Map<String, String> values) {
 
 	/**
 	 * Checks that the server is safe to use for locks, and warns of risky settings.
+	 * @param isNew notes a risk, and tells whether it was not known before
 	 * @return the run id of the server
 	 * @throws UnfitServerException if the server must not be used
 	 */
-	public String requireFit(String node, RedisNodeSettings settings) {
+	public String requireFit(String node, RedisNodeSettings settings, Predicate<String> isNew) {
 		requireFit(settings);
-		warnOfRisks(node, settings);
+		warnOfRisks(node, settings, isNew);
 		return value("run_id");
 	}
 
@@ -78,9 +80,9 @@ public record ServerInfo(Map<String, String> values) {
 		}
 	}
 
-	private void warnOfRisks(String node, RedisNodeSettings settings) {
+	private void warnOfRisks(String node, RedisNodeSettings settings, Predicate<String> isNew) {
 		String replicas = value("connected_slaves");
-		if (!settings.failover() && !replicas.isEmpty() && !replicas.equals("0")) {
+		if (!settings.failover() && !replicas.isEmpty() && !replicas.equals("0") && isNew.test("replicas")) {
 			logger.atWarn()
 				.addKeyValue("node", node)
 				.log("The Redis server '{}' has replicas. If a replica takes over, two instances may hold the same "
@@ -88,7 +90,7 @@ public record ServerInfo(Map<String, String> values) {
 						+ "in lock.nodes", node);
 		}
 		String policy = value("maxmemory_policy");
-		if (policy.startsWith(UNSAFE_POLICIES)) {
+		if (policy.startsWith(UNSAFE_POLICIES) && isNew.test(policy)) {
 			logger.atWarn()
 				.addKeyValue("node", node)
 				.log("The Redis server '{}' has maxmemory-policy {}. Set it to noeviction or a volatile policy "

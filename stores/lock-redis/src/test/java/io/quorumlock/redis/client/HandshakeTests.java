@@ -41,13 +41,18 @@ class HandshakeTests {
 	}
 
 	@Test
-	void evictionWithoutALimitIsWarnedAbout() {
+	void evictionWithoutALimitIsWarnedAboutOnce() {
 		try (RedisServer server = RedisServer.start("--maxmemory-policy", "allkeys-lru");
 				LogRecorder log = new LogRecorder();
 				NodeFixture fixture = new NodeFixture(server.uri()).connected()) {
 			assertThat(fixture.node.connected()).isTrue();
+			server.execute("CLIENT KILL TYPE normal");
+			Await.until("it has connected again", () -> log.lines("io.quorumlock").toString(),
+					(seen) -> seen.contains("is unavailable") && fixture.node.connected());
 			assertThat(log.lines("io.quorumlock"))
-				.anyMatch((line) -> line.startsWith("WARN The Redis server 'node-1' has maxmemory-policy allkeys-lru"));
+				.filteredOn(
+						(line) -> line.startsWith("WARN The Redis server 'node-1' has maxmemory-policy allkeys-lru"))
+				.hasSize(1);
 		}
 	}
 

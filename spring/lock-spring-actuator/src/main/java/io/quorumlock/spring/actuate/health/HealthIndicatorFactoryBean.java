@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.boot.MovedType;
+import io.quorumlock.time.LogThrottle;
 import org.slf4j.Logger;
 
 import org.springframework.beans.factory.FactoryBean;
@@ -20,6 +21,8 @@ import org.springframework.util.ReflectionUtils;
 public final class HealthIndicatorFactoryBean implements FactoryBean<Object> {
 
 	private static final Logger logger = Loggers.get(HealthIndicatorFactoryBean.class);
+
+	private final LogThrottle failures = new LogThrottle(logger);
 
 	private final Class<?> indicator = MovedType.HEALTH_INDICATOR.find(getClass().getClassLoader()).orElseThrow();
 
@@ -54,13 +57,15 @@ public final class HealthIndicatorFactoryBean implements FactoryBean<Object> {
 				});
 	}
 
-	private static HealthReport report(Callable<HealthReport> check) {
+	private HealthReport report(Callable<HealthReport> check) {
 		try {
 			return check.call();
 		}
 		catch (Exception ex) {
-			logger.warn("The health check of locks or roles failed. Look at the cause. If the check has not ended in "
-					+ "time, take a thread dump", ex);
+			this.failures.atWarn()
+				.setCause(ex)
+				.log("The health check of locks or roles failed. Look at the cause. If the check has not ended in "
+						+ "time, take a thread dump");
 			return new HealthReport(HealthReport.Status.DOWN,
 					Map.of("error", ex.getClass().getName() + ": " + ex.getMessage()));
 		}

@@ -4,6 +4,7 @@ import java.util.concurrent.Executor;
 
 import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.time.TimeSource;
+import io.quorumlock.time.LogThrottle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -11,6 +12,8 @@ import org.slf4j.Logger;
 public final class JobHelperThreads {
 
 	private static final Logger logger = Loggers.get(JobHelperThreads.class);
+
+	private static final LogThrottle failures = new LogThrottle(logger);
 
 	private static final ThreadLocal<@Nullable Boolean> IS_JOB_THREAD = new ThreadLocal<>();
 
@@ -40,7 +43,7 @@ public final class JobHelperThreads {
 				task.run();
 			}
 			catch (RuntimeException ex) {
-				logger.atError().addKeyValue("job", job).setCause(ex).log("{} failed", subject);
+				failures.atError().addKeyValue("job", job).setCause(ex).log("{} failed", subject);
 			}
 		});
 	}

@@ -12,6 +12,7 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.spring.lock.BlockReason;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
+import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,6 +28,8 @@ public final class WouldHaveBlockedReporter {
 	private static final Logger logger = Loggers.get(WouldHaveBlockedReporter.class);
 
 	private static final long QUIET_NANOS = Duration.ofMinutes(1).toNanos();
+
+	private final LogThrottle failures = new LogThrottle(logger);
 
 	private final Consumer<LockWouldHaveBlocked> publisher;
 
@@ -62,7 +65,7 @@ public final class WouldHaveBlockedReporter {
 			this.publisher.accept(block);
 		}
 		catch (RuntimeException ex) {
-			logger.atWarn()
+			this.failures.atWarn()
 				.addKeyValue("lock", block.lock().name())
 				.setCause(ex)
 				.log("A listener threw an exception for {}. Handle the exception in the listener", block);
