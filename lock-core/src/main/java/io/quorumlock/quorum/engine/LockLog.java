@@ -125,9 +125,9 @@ final class LockLog implements LockListener {
 		logger.atError()
 			.addKeyValue("instance", this.instanceId)
 			.setCause(error)
-			.log("The lock engine has stopped, because an error has interrupted its work. This instance refuses all calls for locks, and "
-					+ "loses its locks and roles when their leases end. Restart the instance. If the error is not an OutOfMemoryError, "
-					+ "please report it as a bug");
+			.log("The lock engine has stopped, because an error has interrupted its work. This instance refuses "
+					+ "all calls for locks, and loses its locks and roles when their leases end. Restart the instance. "
+					+ "If the error is not an OutOfMemoryError, please report it as a bug");
 	}
 
 	/** Logs a lock that is still held when the lock manager is closed. */

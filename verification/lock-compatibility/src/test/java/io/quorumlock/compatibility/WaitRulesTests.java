@@ -44,9 +44,10 @@ class WaitRulesTests {
 	 * The methods that only the threads of a store, the events, the log or callbacks
 	 * call.
 	 */
-	private static final List<String> ON_OWN_THREADS = List.of("EngineLoop.runInline", "Timers.runInline",
-			"LockEventPublisher.run", "EtcdCluster.await", "Probes.awaitResult", "EtcdWatchStream.follow",
-			"MemberClient.send", "MemberClient.lookUp", "ApplicationFactory.readInfo", "LogQueue.next");
+	private static final List<String> ON_OWN_THREADS = List.of("EngineLoop.runWhileSpare", "MemoryRetry.run",
+			"Timers.runInline", "LockEventPublisher.run", "EtcdCluster.await", "Probes.awaitResult",
+			"EtcdWatchStream.follow", "MemberClient.send", "MemberClient.lookUp", "ApplicationFactory.readInfo",
+			"LogQueue.next");
 
 	private static final Pattern HIDDEN_FUTURES = Pattern.compile("""
 			java.net.http.HttpClient.send | java.util.concurrent.ForkJoin\\w+.(invoke|quietly|help|await).*
