@@ -126,8 +126,8 @@ public record EngineAnswers(EngineThread thread, QuorumSettings settings) {
 
 	private String reason() {
 		String breakdown = this.thread.breakdown().describe();
-		return (breakdown != null) ? breakdown
-				: "the thread 'lock-watchdog' of this instance has not answered. Take a thread dump to see what blocks it, such as a LockListener";
+		return (breakdown != null) ? breakdown : "the thread 'lock-watchdog' of this instance has not answered. "
+				+ "Take a thread dump to see what blocks it, such as a LockListener";
 	}
 
 }

@@ -52,8 +52,8 @@ public final class EndpointWait {
 	 */
 	static <T> T awaitJobs(CompletableFuture<T> status) {
 		Waits.atMost(JOBS_LIMIT, status);
-		Assert.state(status.isDone(),
-				"The lock engine has not read the jobs within a minute. Check the store and the health indicator 'lock'");
+		Assert.state(status.isDone(), "The lock engine has not read the jobs within a minute. "
+				+ "Check the store and the health indicator 'lock'");
 		return Waits.join(status);
 	}
 
