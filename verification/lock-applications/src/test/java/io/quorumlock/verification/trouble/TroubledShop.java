@@ -123,9 +123,10 @@ public final class TroubledShop implements UnaryOperator<String> {
 		LockManager locks = this.context.getBean(LockManager.class);
 		TransactionTemplate transaction = new TransactionTemplate(
 				this.context.getBean(PlatformTransactionManager.class));
+		// Holds at any speed: it is repeated, and an error may cost its signal
+		Executable mono = () -> work.mono().block(Duration.ofSeconds(2));
 		return List.of(() -> work.pay(1, () -> work.pay(1, () -> work.payAll(List.of(1, 2)))),
-				() -> work.future().get(), () -> work.mono().block(Duration.ofSeconds(2)),
-				() -> template.run(LeaseRequest.of("block"), Thread::onSpinWait),
+				() -> work.future().get(), mono, () -> template.run(LeaseRequest.of("block"), Thread::onSpinWait),
 				() -> transaction.executeWithoutResult((status) -> work.keep()),
 				() -> locks.acquire(LeaseRequest.of("lease")).close());
 	}
@@ -152,6 +153,7 @@ public final class TroubledShop implements UnaryOperator<String> {
 			callers.add(start(() -> {
 				while (this.busy) {
 					succeeds(call);
+					// Holds at any speed: an ordinary wait would need memory
 					LockSupport.parkNanos(5_000_000);
 				}
 			}));
@@ -165,6 +167,7 @@ public final class TroubledShop implements UnaryOperator<String> {
 		Thread second = start(() -> succeeds(export));
 		succeeds(export);
 		while (second.isAlive()) {
+			// Holds at any speed: an ordinary wait would need memory
 			LockSupport.parkNanos(5_000_000);
 		}
 		this.busy = false;
