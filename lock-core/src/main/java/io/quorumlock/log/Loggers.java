@@ -52,8 +52,16 @@ public final class Loggers {
 	}
 
 	private static void run(Runnable task, boolean queues) {
-		Boolean outer = queuing.get();
-		queuing.set(queues);
+		Boolean outer;
+		try {
+			outer = queuing.get();
+			queuing.set(queues);
+		}
+		catch (OutOfMemoryError ex) {
+			// The task may be the only worker of an executor, which counts on it to run
+			task.run();
+			return;
+		}
 		try {
 			task.run();
 		}

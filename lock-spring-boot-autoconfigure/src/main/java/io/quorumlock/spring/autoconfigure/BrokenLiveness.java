@@ -32,10 +32,8 @@ final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEven
 	/** Watches a lock manager. The listeners of the event run on the given executor. */
 	static void watch(QuorumLockManager manager, ConfigurableApplicationContext context, Executor callbacks) {
 		BrokenLiveness liveness = new BrokenLiveness(context, QuorumLockManager.internalsOf(manager).breakdown());
-		liveness.breakdown.onBreakdown(() -> callbacks.execute(() -> {
-			MemoryRetry.run(() -> context.addApplicationListener(liveness));
-			MemoryRetry.run(liveness.publish);
-		}));
+		context.addApplicationListener(liveness);
+		liveness.breakdown.onBreakdown(() -> callbacks.execute(() -> MemoryRetry.run(liveness.publish)));
 	}
 
 	/**
@@ -44,7 +42,7 @@ final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEven
 	 */
 	@Override
 	public void onApplicationEvent(AvailabilityChangeEvent<LivenessState> event) {
-		if (event.getState() == LivenessState.CORRECT) {
+		if (event.getState() == LivenessState.CORRECT && this.breakdown.hasOccurred()) {
 			publish();
 		}
 	}
