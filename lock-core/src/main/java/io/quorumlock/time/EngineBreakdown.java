@@ -34,6 +34,8 @@ public final class EngineBreakdown {
 
 	private final Queue<Runnable> steps = new ConcurrentLinkedQueue<>();
 
+	private final Queue<Runnable> timerSteps = new ConcurrentLinkedQueue<>();
+
 	/** The steps of the calls that are under way, which run last and in any order. */
 	private final Set<Runnable> calls = ConcurrentHashMap.newKeySet();
 
@@ -86,6 +88,22 @@ public final class EngineBreakdown {
 			this.steps.add(step);
 			wake();
 		}
+	}
+
+	/**
+	 * Adds such a step that sets timers. It runs again if the engine thread ends later,
+	 * and so loses them.
+	 */
+	public void onBreakdownSetTimers(Runnable step) {
+		if (this != NEVER) {
+			this.timerSteps.add(step);
+			onBreakdown(step);
+		}
+	}
+
+	/** Makes the steps that set timers due again. */
+	void timersWereLost() {
+		MemoryRetry.run(() -> this.steps.addAll(this.timerSteps));
 	}
 
 	/** Adds such a step for a call, for as long as the result of the call is open. */

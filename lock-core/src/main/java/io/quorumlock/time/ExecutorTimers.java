@@ -18,13 +18,14 @@ public final class ExecutorTimers implements Timers {
 
 	private final BooleanSupplier inThread;
 
-	private final EngineBreakdown breakdown = new EngineBreakdown(() -> later(() -> {
-	}));
+	private final EngineBreakdown breakdown = new EngineBreakdown(this::wake);
 
 	private final Runnable replaceThread = this::replaceThread;
 
 	/** Runs the tasks after an error has ended the thread of the executor. */
 	private volatile @Nullable EngineLoop substitute;
+
+	private volatile boolean closed;
 
 	public ExecutorTimers(ScheduledExecutorService executor, BooleanSupplier inThread) {
 		this.executor = executor;
@@ -51,7 +52,7 @@ public final class ExecutorTimers implements Timers {
 		try {
 			ScheduledFuture<?> future = this.executor.schedule(
 					() -> EngineTaskRunner.run(task, this.executor, this.breakdown), delayNanos, TimeUnit.NANOSECONDS);
-			return () -> future.cancel(false);
+			return () -> cancel(future);
 		}
 		catch (RejectedExecutionException ex) {
 			// The executor is shutting down. Its last tasks may still set timers, which
@@ -59,6 +60,24 @@ public final class ExecutorTimers implements Timers {
 			return () -> {
 			};
 		}
+	}
+
+	private static void cancel(ScheduledFuture<?> timer) {
+		try {
+			timer.cancel(false);
+		}
+		catch (RejectedExecutionException ex) {
+			// Netty's loop has ended without cancelling its timers, which never fire
+		}
+	}
+
+	/**
+	 * An executor that rejects tasks before it was closed is ending, and the substitute
+	 * will run the steps. A caller that ran them would set timers that never fire.
+	 */
+	private boolean wake() {
+		return later(() -> {
+		}) || !this.closed;
 	}
 
 	@Override
@@ -88,11 +107,15 @@ public final class ExecutorTimers implements Timers {
 		}
 		this.breakdown.report(new IllegalStateException("The thread '" + Thread.currentThread().getName()
 				+ "' has ended, usually because of an OutOfMemoryError"));
-		execute(this.breakdown::runSteps);
+		execute(this.breakdown::timersWereLost);
 	}
 
-	/** Ends the thread that has taken over, if there is one. */
+	/**
+	 * Announces the shutdown of the executor, and ends the thread that has taken over, if
+	 * there is one.
+	 */
 	public void closeSubstitute() {
+		this.closed = true;
 		EngineLoop other = this.substitute;
 		if (other != null) {
 			other.close();

@@ -1,13 +1,19 @@
 package io.quorumlock.time;
 
+import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 import io.quorumlock.testing.RecordedLog;
+import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -135,6 +141,46 @@ class TimersContractTests {
 			this.timers.threadEnds();
 			assertThat(inThread.join()).isTrue();
 			this.timers.closeSubstitute();
+		}
+
+		@Test
+		void timersOfAnEarlierBreakdownAreSetAgainIfTheThreadEnds() {
+			List<Thread> threads = new CopyOnWriteArrayList<>();
+			this.timers.breakdown().onBreakdownSetTimers(() -> threads.add(Thread.currentThread()));
+			this.timers.breakdown().report(new OutOfMemoryError("on purpose"));
+			Await.until("the step has run", () -> threads.size() == 1);
+			this.executor.shutdown();
+			this.timers.threadEnds();
+			Await.until("the step has run on the substitute", () -> Set.copyOf(threads).size() == 2);
+			this.timers.closeSubstitute();
+		}
+
+		@Test
+		void callerLeavesTheStepsToTheSubstituteWhileTheThreadEnds() {
+			CompletableFuture<Thread> ranOn = new CompletableFuture<>();
+			this.timers.breakdown().onBreakdown(() -> ranOn.complete(Thread.currentThread()));
+			this.executor.shutdown();
+			this.timers.breakdown().report(new OutOfMemoryError("on purpose"));
+			this.timers.threadEnds();
+			assertThat(ranOn.join()).isNotSameAs(Thread.currentThread());
+			this.timers.closeSubstitute();
+		}
+
+		@Test
+		void timerOfAnExecutorThatHasEndedCanBeCancelled() {
+			AtomicInteger rejections = new AtomicInteger();
+			ScheduledFuture<?> future = answering(ScheduledFuture.class, () -> {
+				rejections.incrementAndGet();
+				throw new RejectedExecutionException("event executor terminated");
+			});
+			ScheduledExecutorService ended = answering(ScheduledExecutorService.class, () -> future);
+			new ExecutorTimers(ended, () -> false).schedule(1, Thread::onSpinWait).cancel();
+			assertThat(rejections).hasValue(1);
+		}
+
+		private static <T> T answering(Class<T> type, Supplier<?> answer) {
+			return type.cast(Proxy.newProxyInstance(TimersContractTests.class.getClassLoader(), new Class<?>[] { type },
+					(proxy, method, arguments) -> answer.get()));
 		}
 
 		@Override

@@ -384,7 +384,7 @@ public final class TermLifecycle {
 				this.log.lostInTest(cause);
 			}
 			else {
-				this.log.lost(cause);
+				this.log.lost(cause, this.context.engine().thread().breakdown().describe());
 			}
 			to(LeadershipState.LOST, cause.name());
 			end(cause, false, Duration.ZERO);

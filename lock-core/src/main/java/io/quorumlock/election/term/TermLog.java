@@ -63,11 +63,14 @@ record TermLog(String role, long term, String instanceId) {
 				reason);
 	}
 
-	void lost(RevokeCause cause) {
+	/** Blames the breakdown of the engine, if there is one. */
+	void lost(RevokeCause cause, @Nullable String breakdown) {
+		String usual = (cause == RevokeCause.QUORUM_LOST)
+				? "the store did not confirm its lease in time. Check the store"
+				: "this process was paused until its lease had expired. Look for long garbage "
+						+ "collections, or raise lock.leader.lease-time. A breakpoint has the same effect";
 		line(logger.atWarn(), cause).log("Lost role '{}' in term {}: {}", this.role, this.term,
-				(cause == RevokeCause.QUORUM_LOST) ? "the store did not confirm its lease in time. Check the store"
-						: "this process was paused until its lease had expired. Look for long garbage "
-								+ "collections, or raise lock.leader.lease-time. A breakpoint has the same effect");
+				(breakdown != null) ? breakdown : usual);
 	}
 
 	void lostInTest(RevokeCause cause) {

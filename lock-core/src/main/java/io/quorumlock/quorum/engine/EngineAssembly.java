@@ -137,7 +137,7 @@ public class EngineAssembly {
 	private void stopOnBreakdown(LockLog log) {
 		EngineBreakdown breakdown = this.thread.breakdown();
 		breakdown.onBreakdown(() -> log.brokeDown(breakdown.cause()));
-		breakdown.onBreakdown(this.groups::watchDeadlines);
+		breakdown.onBreakdownSetTimers(this.groups::watchDeadlines);
 		breakdown.onBreakdown(this.queues::close);
 		breakdown.onBreakdown(this.readWrite::close);
 		breakdown.onBreakdown(this.acquisitions::close);

@@ -41,6 +41,10 @@ record LeaseLoss(LossCause cause, String detail) {
 	}
 
 	private static LeaseLoss expired(LeaseGroup group, VoterSet voterSet, long leaseNanos) {
+		String breakdown = group.thread().breakdown().describe();
+		if (breakdown != null) {
+			return new LeaseLoss(LossCause.NOT_RENEWED, breakdown);
+		}
 		Ticker ticker = group.thread().ticker();
 		long overdue = ticker.nanos() - voterSet.deadline().nanos();
 		long heldUp = Math.max(overdue, group.sessions().lateWithin(leaseNanos / 2));

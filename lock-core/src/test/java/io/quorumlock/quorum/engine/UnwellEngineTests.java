@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.quorumlock.Lease;
+import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.node.BatchResult;
@@ -143,7 +144,8 @@ class UnwellEngineTests {
 		assertThat(this.locks.health().toCompletableFuture().get().hasQuorum()).isFalse();
 		assertThat(held.isHeld()).isTrue();
 		this.ticker.advance(TestTimeouts.LEASE_TIME);
-		assertThat(held.isHeld()).isFalse();
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(held::ensureHeld)
+			.withMessageContaining("has stopped after an error");
 		this.locks.close();
 	}
 

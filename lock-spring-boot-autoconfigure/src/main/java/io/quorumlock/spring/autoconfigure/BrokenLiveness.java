@@ -4,6 +4,8 @@ import java.util.Objects;
 import java.util.concurrent.Executor;
 
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.spring.time.SystemTimeSource;
+import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.EngineBreakdown;
 import io.quorumlock.time.MemoryRetry;
 
@@ -29,10 +31,17 @@ final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEven
 		this.breakdown = breakdown;
 	}
 
-	/** Watches a lock manager. The listeners of the event run on the given executor. */
-	static void watch(QuorumLockManager manager, ConfigurableApplicationContext context, Executor callbacks) {
+	/**
+	 * Watches a lock manager and the timers of the Spring layer. The listeners of the
+	 * event run on the given executor.
+	 */
+	static void watch(QuorumLockManager manager, TimeSource time, ConfigurableApplicationContext context,
+			Executor callbacks) {
 		BrokenLiveness liveness = new BrokenLiveness(context, QuorumLockManager.internalsOf(manager).breakdown());
 		context.addApplicationListener(liveness);
+		if (time instanceof SystemTimeSource timers) {
+			timers.reportTo(liveness.breakdown);
+		}
 		liveness.breakdown.onBreakdown(() -> callbacks.execute(() -> MemoryRetry.run(liveness.publish)));
 	}
 

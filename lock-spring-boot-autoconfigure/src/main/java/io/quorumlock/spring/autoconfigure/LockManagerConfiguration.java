@@ -106,7 +106,7 @@ class LockManagerConfiguration {
 		ConfigurableListableBeanFactory beans = context.getBeanFactory();
 		for (String name : beans.getBeanNamesForType(LockManager.class, false, false)) {
 			if (!beans.isCurrentlyInCreation(name) && beans.getBean(name) instanceof QuorumLockManager own) {
-				BrokenLiveness.watch(own, context, lockCallbacks.executor());
+				BrokenLiveness.watch(own, time, context, lockCallbacks.executor());
 				return own;
 			}
 		}
@@ -120,7 +120,7 @@ class LockManagerConfiguration {
 			Optional.ofNullable(connected.refusal()).ifPresent(manager.engine().store()::markMissing);
 		}
 		listeners.orderedStream().forEach(manager.engine().monitor()::listen);
-		BrokenLiveness.watch(manager, context, lockCallbacks.executor());
+		BrokenLiveness.watch(manager, time, context, lockCallbacks.executor());
 		introduce(manager.engine().rollCall());
 		if (properties.confirmRelease()) {
 			QuorumLockManager.internalsOf(manager).confirmReleases();

@@ -4,10 +4,12 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.quorumlock.time.Waits;
+import org.jspecify.annotations.Nullable;
 
 /** Combines, awaits and unwraps the futures with which the store answers. */
 public final class Futures {
@@ -33,6 +35,23 @@ public final class Futures {
 		catch (RuntimeException ex) {
 			return CompletableFuture.failedFuture(ex);
 		}
+	}
+
+	/**
+	 * Wraps a callback that sets the next timer of a series, so that the series does not
+	 * {@linkplain TimeSource#reportLostTimers end unnoticed}.
+	 */
+	public static BiConsumer<@Nullable Object, @Nullable Throwable> settingTimers(TimeSource time,
+			BiConsumer<@Nullable Object, @Nullable Throwable> callback) {
+		return (answer, failure) -> {
+			try {
+				callback.accept(answer, failure);
+			}
+			catch (VirtualMachineError ex) {
+				time.reportLostTimers(ex);
+				throw ex;
+			}
+		};
 	}
 
 	/** Blocks until an answer is there, and throws its exception unwrapped. */

@@ -8,7 +8,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import io.quorumlock.log.Loggers;
 import io.quorumlock.time.DaemonThreads;
+import io.quorumlock.time.EngineBreakdown;
 import io.quorumlock.time.Entropy;
+import io.quorumlock.time.MemoryRetry;
 import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Ticker;
 import io.quorumlock.time.Timers;
@@ -41,11 +43,15 @@ public final class SystemTimeSource implements TimeSource, DisposableBean {
 
 	private final ScheduledThreadPoolExecutor timers = new ScheduledThreadPoolExecutor(1, this::newTimerThread);
 
+	private final Runnable replaceTimerThread = this.timers::prestartCoreThread;
+
 	private final AtomicInteger started = new AtomicInteger();
 
 	private final boolean virtualThreads;
 
 	private volatile @Nullable Thread timerThread;
+
+	private volatile EngineBreakdown breakdown = EngineBreakdown.NEVER;
 
 	public SystemTimeSource(boolean virtualThreads) {
 		this.virtualThreads = virtualThreads;
@@ -60,6 +66,16 @@ public final class SystemTimeSource implements TimeSource, DisposableBean {
 	 */
 	public static TimeSource unlessDefined(ObjectProvider<TimeSource> bean) {
 		return bean.getIfAvailable(() -> new SystemTimeSource(false));
+	}
+
+	/** Names the engine that {@linkplain #reportLostTimers lost timers} stop. */
+	public void reportTo(EngineBreakdown breakdown) {
+		this.breakdown = breakdown;
+	}
+
+	@Override
+	public void reportLostTimers(VirtualMachineError error) {
+		this.breakdown.report(error);
 	}
 
 	@Override
@@ -88,11 +104,15 @@ public final class SystemTimeSource implements TimeSource, DisposableBean {
 	 * Runs a task and logs its exception, which the executor would only keep in a future
 	 * that nobody reads.
 	 */
-	private static void run(Runnable task) {
+	private void run(Runnable task) {
 		try {
 			task.run();
 		}
 		catch (RuntimeException | Error ex) {
+			if (ex instanceof VirtualMachineError error && this.breakdown != EngineBreakdown.NEVER) {
+				reportLostTimers(error);
+				return;
+			}
 			failures.atError().setCause(ex).log("A timer of the lock library failed. Please report this as a bug");
 		}
 	}
@@ -107,7 +127,16 @@ public final class SystemTimeSource implements TimeSource, DisposableBean {
 	}
 
 	private Thread newTimerThread(Runnable task) {
-		Thread thread = DaemonThreads.threadWithoutContext(task, "lock-timer");
+		Thread thread = DaemonThreads.threadWithoutContext(() -> {
+			try {
+				task.run();
+			}
+			catch (OutOfMemoryError ex) {
+				// The error has struck between two tasks, so no timer is lost. The
+				// executor may have lacked the memory to replace the thread.
+				MemoryRetry.run(this.replaceTimerThread);
+			}
+		}, "lock-timer");
 		this.timerThread = thread;
 		return thread;
 	}

@@ -23,6 +23,16 @@ public interface TimeSource extends Ticker {
 	Timers.Timer schedule(Duration delay, Runnable task);
 
 	/**
+	 * Reports that a full heap has interrupted a step on which later timers depend, such
+	 * as those that poll a job. Nothing would set them again, so the lock engine stops,
+	 * and the instance reports itself as broken. A task of {@link #schedule} need not
+	 * call this method, but the callback of a future must, because the future hides its
+	 * error.
+	 */
+	default void reportLostTimers(VirtualMachineError error) {
+	}
+
+	/**
 	 * Starts a thread for a task that may block. The thread's name begins with the
 	 * prefix.
 	 */

@@ -69,6 +69,15 @@ public final class LongWaitReporter implements SmartLifecycle {
 		if (!planCheck(started)) {
 			return;
 		}
+		try {
+			report(started);
+		}
+		catch (OutOfMemoryError ex) {
+			// The next check is planned, so the error must not stop the lock engine
+		}
+	}
+
+	private void report(StartupBlocker started) {
 		Map<String, Integer> found = new HashMap<>();
 		for (ApplicationWait wait : this.source.apply(started)) {
 			int count = this.checks.getOrDefault(wait.summary(), 0) + 1;

@@ -24,6 +24,7 @@ import io.quorumlock.testkit.junit.RealTime;
 import io.quorumlock.testkit.memory.Allocations;
 import io.quorumlock.testkit.memory.FailingAllocationLoader;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -114,6 +115,19 @@ class FullHeapTests {
 			}
 		}
 		System.out.println("FULL HEAP " + store + " " + this.verdicts);
+	}
+
+	@Test
+	void errorThatEndsASeriesOfTimersIsReported() throws InterruptedException {
+		UnaryOperator<String> shop = new TroubledShop();
+		try (ConfigurableApplicationContext other = other("redis")) {
+			start(shop, "redis");
+			shop.apply("timer");
+			assertThat(check(shop, other)).isEqualTo("broken");
+		}
+		finally {
+			shop.apply("close");
+		}
 	}
 
 	private static boolean isLog(String line) {

@@ -26,6 +26,7 @@ import io.quorumlock.spring.actuate.health.LockHealthIndicator;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.template.LockTemplate;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.function.Executable;
@@ -89,6 +90,7 @@ public final class TroubledShop implements UnaryOperator<String> {
 			case "work" -> ways().forEach(TroubledShop::succeeds);
 			case "job" -> awaitNext(work().jobRuns());
 			case "fill" -> fillTheHeapUnderLoad();
+			case "timer" -> failATimer();
 			case "close" -> this.context.close();
 			default -> {
 				return verdict();
@@ -111,6 +113,13 @@ public final class TroubledShop implements UnaryOperator<String> {
 		finally {
 			Thread.currentThread().setContextClassLoader(former);
 		}
+	}
+
+	private void failATimer() {
+		this.context.getBean(TimeSource.class).schedule(Duration.ZERO, () -> {
+			throw new OutOfMemoryError("on purpose");
+		});
+		Await.until("the instance is broken", this::isBroken);
 	}
 
 	private Work work() {

@@ -116,7 +116,7 @@ final class RoundReportWriter {
 		}
 		Instant now = this.job.now();
 		Futures.attempt(() -> this.job.repository().underControlLocks((repository) -> write(rounds, now, repository)))
-			.whenComplete((saved, failure) -> {
+			.whenComplete(Futures.settingTimers(this.time, (saved, failure) -> {
 				if (failure != null) {
 					logger.debug("The history of {} could not be saved", this.job.name(), failure);
 					synchronized (this) {
@@ -130,7 +130,7 @@ final class RoundReportWriter {
 				if (failure == null || !this.application.isEnding()) {
 					this.time.schedule((failure == null) ? Duration.ZERO : RETRY, this::write);
 				}
-			});
+			}));
 	}
 
 	private CompletableFuture<Void> write(List<ItemRound> rounds, Instant now, RunRepository repository) {

@@ -85,7 +85,7 @@ final class PacedPollBatcher extends PollBatcher {
 		}
 		long sentAt = this.time.nanos();
 		Futures.attempt(() -> this.store.get().together(() -> Futures.all(batch, Poll::send)))
-			.whenComplete((done, failure) -> {
+			.whenComplete(Futures.settingTimers(this.time, (done, failure) -> {
 				Duration pause = Duration.ofNanos(this.time.nanos() - sentAt).multipliedBy(PAUSE_FACTOR);
 				this.time.schedule((failure == null && pause.compareTo(LONGEST_PAUSE) < 0) ? pause : LONGEST_PAUSE,
 						this::sendBatch);
@@ -93,7 +93,7 @@ final class PacedPollBatcher extends PollBatcher {
 					// The batch may have failed before its polls were sent
 					batch.forEach((poll) -> poll.done().completeExceptionally(failure));
 				}
-			});
+			}));
 	}
 
 	private synchronized List<Poll> take() {

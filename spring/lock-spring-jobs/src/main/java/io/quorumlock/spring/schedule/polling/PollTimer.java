@@ -5,7 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import io.quorumlock.spring.time.Futures;
-import io.quorumlock.time.Ticker;
+import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class PollTimer {
 
-	private final Ticker time;
+	private final TimeSource time;
 
 	private final PollBatcher batcher;
 
@@ -42,7 +42,7 @@ final class PollTimer {
 	 * Creates a timer that is not started yet.
 	 * @param poll begins a poll, and completes when it has ended
 	 */
-	PollTimer(Ticker time, PollBatcher batcher, PollSchedule plan, Supplier<CompletableFuture<?>> poll) {
+	PollTimer(TimeSource time, PollBatcher batcher, PollSchedule plan, Supplier<CompletableFuture<?>> poll) {
 		this.time = time;
 		this.batcher = batcher;
 		this.plan = plan;
@@ -101,7 +101,7 @@ final class PollTimer {
 			isRequested = this.requestedAt != null && this.requestedAt - this.firesAt <= 0;
 		}
 		Futures.attempt(() -> (isRequested || this.plan.isNeeded()) ? begin() : CompletableFuture.completedFuture(null))
-			.whenComplete((done, failure) -> end());
+			.whenComplete(Futures.settingTimers(this.time, (done, failure) -> end()));
 	}
 
 	private CompletableFuture<?> begin() {

@@ -55,19 +55,28 @@ final class LostTickWarning {
 		}
 	}
 
-	@SuppressWarnings("FutureReturnValueIgnored")
 	private void checkLater(JobDefinition job, Instant skippedAt) {
 		this.pending.incrementAndGet();
 		this.time.schedule(CHECK_AFTER, () -> {
 			this.pending.decrementAndGet();
-			if (lacksRun(job, skippedAt)) {
-				this.poller.readState().thenAccept((isRead) -> {
-					if (isRead && lacksRun(job, skippedAt)) {
-						conclude(job, skippedAt);
-					}
-				});
+			try {
+				check(job, skippedAt);
+			}
+			catch (OutOfMemoryError ex) {
+				// Only a warning is lost, so the error must not stop the lock engine
 			}
 		});
+	}
+
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void check(JobDefinition job, Instant skippedAt) {
+		if (lacksRun(job, skippedAt)) {
+			this.poller.readState().thenAccept((isRead) -> {
+				if (isRead && lacksRun(job, skippedAt)) {
+					conclude(job, skippedAt);
+				}
+			});
+		}
 	}
 
 	private void conclude(JobDefinition job, Instant skippedAt) {

@@ -44,6 +44,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.AdditionalAnswers.answerVoid;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.then;
 import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
 import static org.mockito.Mockito.mock;
@@ -91,6 +92,34 @@ class JobPollerTests {
 			}
 		});
 		assertThat(calls).hasValue(2);
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 2, 3, 4, 5, 6 })
+	void fullHeapDoesNotEndThePollsUnnoticed(int failingTimer) {
+		OutOfMemoryError error = new OutOfMemoryError("on purpose");
+		this.registry.addFromCode(JOB, LOCK).begin();
+		AtomicInteger left = new AtomicInteger(failingTimer);
+		willAnswer((call) -> {
+			if (left.decrementAndGet() == 0) {
+				throw error;
+			}
+			Runnable task = call.getArgument(1);
+			this.timers.add(task);
+			return (Timers.Timer) () -> this.timers.remove(task);
+		}).given(this.time).schedule(any(), any());
+		for (int i = 0; i < 20 && !this.timers.isEmpty(); i++) {
+			try {
+				this.timers.remove().run();
+			}
+			catch (OutOfMemoryError ex) {
+				this.time.reportLostTimers(ex);
+			}
+		}
+		assertThat(left.get()).isNotPositive();
+		if (this.timers.isEmpty()) {
+			then(this.time).should().reportLostTimers(error);
+		}
 	}
 
 	@Test
