@@ -184,6 +184,7 @@ class JobPollerTests {
 		this.registry = registry(JobStore.of(this.engine));
 		EngineThread thread = this.engine.thread();
 		willAnswer(answerVoid((Runnable task, Runnable otherwise) -> task.run())).given(thread).run(any(), any());
+		willAnswer((call) -> call.getArgument(0)).given(thread).guard(any(), any());
 		willAnswer(answerVoid((LockName lock, Consumer<OwnerReport> answer) -> answer
 			.accept(new OwnerReport(null, Duration.ZERO, 0, false, null)))).given(this.engine)
 			.queryAgreedOwner(any(), any());
