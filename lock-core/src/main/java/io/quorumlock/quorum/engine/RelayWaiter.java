@@ -33,6 +33,8 @@ public final class RelayWaiter implements Waiter {
 
 	private final EngineAnswers answers;
 
+	private final LimitedWait sleep;
+
 	private final Timers timers;
 
 	private final int atOnce;
@@ -51,7 +53,12 @@ public final class RelayWaiter implements Waiter {
 	}
 
 	RelayWaiter(EngineAnswers answers, int atOnce) {
+		this(answers, atOnce, answers::await);
+	}
+
+	RelayWaiter(EngineAnswers answers, int atOnce, LimitedWait sleep) {
 		this.answers = answers;
+		this.sleep = sleep;
 		this.timers = answers.thread().timers();
 		this.atOnce = atOnce;
 		this.timers.breakdown().onBreakdown(() -> wake(Integer.MAX_VALUE));
@@ -67,7 +74,7 @@ public final class RelayWaiter implements Waiter {
 			CompletableFuture<Void> woken = new CompletableFuture<>();
 			result.whenComplete((outcome, failure) -> wakeSoon(woken));
 			try {
-				if (!this.answers.await(woken, this.answers.timeFor(request, wait)) && !result.isDone()) {
+				if (!this.sleep.await(woken, this.answers.timeFor(request, wait)) && !result.isDone()) {
 					throw this.answers.notAcquired(request.lock(), since);
 				}
 			}
@@ -116,6 +123,15 @@ public final class RelayWaiter implements Waiter {
 		while (woken < most && (next = this.served.poll()) != null) {
 			woken += next.complete(null) ? 1 : 0;
 		}
+	}
+
+	/** The way in which a caller waits until it is woken. */
+	@FunctionalInterface
+	interface LimitedWait {
+
+		/** Returns whether the caller was woken in time. */
+		boolean await(CompletableFuture<?> woken, Duration time) throws InterruptedException;
+
 	}
 
 }

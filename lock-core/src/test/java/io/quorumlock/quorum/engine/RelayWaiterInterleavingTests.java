@@ -13,12 +13,14 @@ import io.quorumlock.testing.SteppedEngine;
 import io.quorumlock.testing.SteppedTimers;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.junit.OpenEnded;
+import io.quorumlock.time.Waits;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Callers of a {@link RelayWaiter} begin to wait while their results arrive. No timer
- * fires, so a break in the relay is a deadlock.
+ * fires, so a break in the relay is a deadlock. The callers wait without a limit, which
+ * would hide such a break, and which Lincheck cannot model.
  */
 @OpenEnded
 @Tag("slow")
@@ -33,7 +35,10 @@ class RelayWaiterInterleavingTests {
 
 	private void everyCallerIsWoken(Race race) {
 		SteppedTimers timers = new SteppedTimers();
-		RelayWaiter waiter = new RelayWaiter(RelayWaiterTests.answersOf(timers), 1);
+		RelayWaiter waiter = new RelayWaiter(RelayWaiterTests.answersOf(timers), 1, (woken, time) -> {
+			Waits.join(woken);
+			return true;
+		});
 		LeaseRequest lock = SteppedEngine.ORDERS;
 		CompletableFuture<AcquireResult> first = new CompletableFuture<>();
 		CompletableFuture<AcquireResult> second = new CompletableFuture<>();
