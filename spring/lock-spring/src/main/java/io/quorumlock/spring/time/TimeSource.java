@@ -23,11 +23,11 @@ public interface TimeSource extends Ticker {
 	Timers.Timer schedule(Duration delay, Runnable task);
 
 	/**
-	 * Reports that a full heap has interrupted a step on which later timers depend, such
-	 * as those that poll a job. Nothing would set them again, so the lock engine stops,
-	 * and the instance reports itself as broken. A task of {@link #schedule} need not
-	 * call this method, but the callback of a future must, because the future hides its
-	 * error.
+	 * Reports that a full heap has interrupted a step on which later timers or threads
+	 * depend, such as those that poll a job. Nothing would start them again, so the lock
+	 * engine stops, and the instance reports itself as broken. A task of
+	 * {@link #schedule} need not call this method, but the callback of a future must,
+	 * because the future hides its error.
 	 */
 	default void reportLostTimers(VirtualMachineError error) {
 	}

@@ -72,6 +72,8 @@ class FullHeapTests {
 	@CsvSource(delimiter = ';', textBlock = """
 			redis      ; .*quorumlock.(internal|spring(?!.schedule)).* ; work ; 400 ; 150
 			redis      ; .*quorumlock.spring.schedule.*                ; job  ; 500 ; 150
+			redis      ; .*quorumlock.spring.schedule.item.*           ; job  ; 200 ; 50
+			redis      ; .*quorumlock.spring.schedule.polling.*        ; job  ; 100 ; 50
 			redis      ; .*quorumlock.(redis|time|node).*              ; work ; 600 ; 15
 			postgresql ; .*quorumlock.(jdbc|time|node).*               ; work ; 900 ; 15
 			""")

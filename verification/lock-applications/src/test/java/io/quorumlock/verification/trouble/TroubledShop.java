@@ -3,6 +3,7 @@ package io.quorumlock.verification.trouble;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -21,6 +22,8 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.job.JobName;
+import io.quorumlock.job.Jobs;
 import io.quorumlock.spring.actuate.health.HealthReport;
 import io.quorumlock.spring.actuate.health.LockHealthIndicator;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
@@ -41,6 +44,7 @@ import org.springframework.boot.autoconfigure.task.TaskSchedulingAutoConfigurati
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.task.ThreadPoolTaskSchedulerCustomizer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -50,6 +54,7 @@ import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
@@ -62,10 +67,11 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 public final class TroubledShop implements UnaryOperator<String> {
 
-	/** The locks that {@code work} takes, and that of the job. */
+	/** The locks that {@code work} takes, and those of the jobs. */
 	static final List<LeaseRequest> LOCKS = List.of(LeaseRequest.of("order", "1"), LeaseRequest.of("order", "2"),
 			LeaseRequest.of("future"), LeaseRequest.of("mono"), LeaseRequest.of("block"),
-			LeaseRequest.of("kept-by-transaction"), LeaseRequest.of("lease"), LeaseRequest.of("job"));
+			LeaseRequest.of("kept-by-transaction"), LeaseRequest.of("lease"), LeaseRequest.of("job"),
+			LeaseRequest.of("item", "1"), LeaseRequest.of("item", "2"));
 
 	private static final int CALLERS = 8;
 
@@ -76,8 +82,15 @@ public final class TroubledShop implements UnaryOperator<String> {
 	public static void main(String[] arguments) throws IOException {
 		TroubledShop shop = new TroubledShop();
 		BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-		for (String line = input.readLine(); line != null; line = input.readLine()) {
-			System.out.println("= " + shop.apply(line));
+		try {
+			for (String line = input.readLine(); line != null; line = input.readLine()) {
+				System.out.println("= " + shop.apply(line));
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			ex.printStackTrace();
+			System.out.println(Arrays.toString(ManagementFactory.getThreadMXBean().dumpAllThreads(false, false)));
+			Runtime.getRuntime().halt(1);
 		}
 		System.exit(0);
 	}
@@ -193,11 +206,15 @@ public final class TroubledShop implements UnaryOperator<String> {
 	 * Waits until the application works again or says that it cannot, and tells which.
 	 */
 	private String verdict() {
+		// On a full heap, the JDK's executor can lose its idle thread, which only a new
+		// task replaces. A thread that the library holds up is not replaced.
+		this.context.getBean(ThreadPoolTaskScheduler.class).execute(Thread::onSpinWait);
 		awaitNext(work().plainRuns());
 		for (Executable way : ways()) {
 			Await.sparinglyUntil("a call succeeds", () -> isBroken() || succeeds(way));
 		}
 		awaitNext(work().jobRuns());
+		work().itemRuns().forEach(this::awaitNext);
 		awaitNext(work().leaderRuns());
 		if (!isBroken()) {
 			return "works";
@@ -243,6 +260,16 @@ public final class TroubledShop implements UnaryOperator<String> {
 			return new DataSourceTransactionManager(new DriverManagerDataSource("jdbc:h2:mem:"));
 		}
 
+		/**
+		 * Spring's own handler can run out of memory while it logs. That ends the
+		 * schedule of a method, with or without the library.
+		 */
+		@Bean
+		ThreadPoolTaskSchedulerCustomizer errorHandler() {
+			return (scheduler) -> scheduler.setErrorHandler((failure) -> {
+			});
+		}
+
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -263,6 +290,14 @@ public final class TroubledShop implements UnaryOperator<String> {
 		private final AtomicInteger jobRuns = new AtomicInteger();
 
 		private final AtomicInteger leaderRuns = new AtomicInteger();
+
+		private final List<AtomicInteger> itemRuns = List.of(new AtomicInteger(), new AtomicInteger());
+
+		private final Jobs jobs;
+
+		Work(Jobs jobs) {
+			this.jobs = jobs;
+		}
 
 		@DistributedLock(name = "order", key = "#order")
 		void pay(int order, Runnable work) {
@@ -299,6 +334,12 @@ public final class TroubledShop implements UnaryOperator<String> {
 		}
 
 		@Scheduled(fixedDelay = 50)
+		@JobName("items")
+		void items() {
+			this.jobs.forEach("item", List.of(1, 2), 1, (item) -> this.itemRuns.get(item - 1).incrementAndGet());
+		}
+
+		@Scheduled(fixedDelay = 50)
 		@LeaderOnly
 		void lead() {
 			this.leaderRuns.incrementAndGet();
@@ -310,6 +351,10 @@ public final class TroubledShop implements UnaryOperator<String> {
 
 		AtomicInteger jobRuns() {
 			return this.jobRuns;
+		}
+
+		List<AtomicInteger> itemRuns() {
+			return this.itemRuns;
 		}
 
 		AtomicInteger leaderRuns() {

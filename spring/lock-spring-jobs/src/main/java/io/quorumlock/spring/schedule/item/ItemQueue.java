@@ -159,15 +159,25 @@ public final class ItemQueue implements RoundParticipation {
 		for (int i = names.size() - 1; i > 0; i--) {
 			Collections.swap(names, i, (int) (entropy.fraction() * (i + 1)));
 		}
-		synchronized (this) {
-			for (LockName name : names) {
-				ItemStep step = Objects.requireNonNull(steps.get(name));
-				if (round.add(name, step.id())) {
-					this.open.add(round, name, step, mostThreads);
-				}
-			}
+		try {
+			add(round, names, steps, mostThreads);
+		}
+		catch (VirtualMachineError ex) {
+			// An item may be open without being in a lane, and would never run here
+			this.time.reportLostTimers(ex);
+			throw ex;
 		}
 		proceed();
+	}
+
+	private synchronized void add(ItemRound round, List<LockName> names, Map<LockName, ItemStep> steps,
+			int mostThreads) {
+		for (LockName name : names) {
+			ItemStep step = Objects.requireNonNull(steps.get(name));
+			if (round.add(name, step.id())) {
+				this.open.add(round, name, step, mostThreads);
+			}
+		}
 	}
 
 	@Override
@@ -184,6 +194,17 @@ public final class ItemQueue implements RoundParticipation {
 
 	@Override
 	public void proceed() {
+		try {
+			startThreads();
+		}
+		catch (VirtualMachineError ex) {
+			// A lane may count a thread that does not exist
+			this.time.reportLostTimers(ex);
+			throw ex;
+		}
+	}
+
+	private void startThreads() {
 		List<Integer> missing;
 		boolean beginsReporting;
 		synchronized (this) {
@@ -207,6 +228,17 @@ public final class ItemQueue implements RoundParticipation {
 	}
 
 	private void work(int lane) {
+		try {
+			runItems(lane);
+		}
+		catch (VirtualMachineError ex) {
+			// The lane still counts this thread, and may have lost an item
+			this.time.reportLostTimers(ex);
+			throw ex;
+		}
+	}
+
+	private void runItems(int lane) {
 		for (OpenItems.Turn turn = next(lane); turn != null; turn = next(lane)) {
 			ItemRunner.Result result = run(turn);
 			List<ItemRound> changed = finish(turn, result);
@@ -252,6 +284,10 @@ public final class ItemQueue implements RoundParticipation {
 			ItemRunner.logFailure(this.job, turn.name().toString(), ex);
 			return new ItemRunner.Result(HistoryEntry.describe(ex), ex, true, true);
 		}
+		catch (OutOfMemoryError ex) {
+			// The runner has no state, so the item can be tried again
+			return null;
+		}
 		catch (InterruptedException | RuntimeException ex) {
 			if (!this.application.isEnding() && this.job.recordFailure()) {
 				// An unavailable store has a warning of its own
@@ -291,7 +327,12 @@ public final class ItemQueue implements RoundParticipation {
 			this.handled = round;
 			handler = this.errorHandler;
 		}
-		handler.accept(failure);
+		try {
+			handler.accept(failure);
+		}
+		catch (OutOfMemoryError ex) {
+			// The failure has been logged, and the other items must go on
+		}
 	}
 
 	private void reportProgress() {

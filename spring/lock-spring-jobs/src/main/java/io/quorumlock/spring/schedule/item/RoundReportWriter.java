@@ -90,10 +90,16 @@ final class RoundReportWriter {
 			if (this.writing || this.changed.isEmpty()) {
 				return;
 			}
-			this.writing = true;
 			this.written = new CompletableFuture<>();
+			this.writing = true;
 		}
-		write();
+		try {
+			write();
+		}
+		catch (VirtualMachineError ex) {
+			this.time.reportLostTimers(ex);
+			throw ex;
+		}
 	}
 
 	synchronized CompletableFuture<Void> written() {

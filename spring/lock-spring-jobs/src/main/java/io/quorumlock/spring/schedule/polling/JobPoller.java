@@ -175,7 +175,13 @@ public final class JobPoller {
 	/** Starts polling, unless it has been started before. */
 	public void begin() {
 		if (this.timer.start()) {
-			on(this.detector.isBlind() ? PollEvent.STARTED_BLIND : PollEvent.STARTED);
+			try {
+				on(this.detector.isBlind() ? PollEvent.STARTED_BLIND : PollEvent.STARTED);
+			}
+			catch (VirtualMachineError ex) {
+				this.time.reportLostTimers(ex);
+				throw ex;
+			}
 		}
 	}
 

@@ -61,6 +61,16 @@ public final class OperatorRuns {
 			this.submitted.add(result);
 			this.next = new RunResult(this.job.name());
 		}
+		try {
+			submit(result);
+		}
+		catch (VirtualMachineError ex) {
+			// It may come from the application's TaskDecorator, and costs only this run
+			giveUp(result, "an error has occurred while it was passed to the scheduler: " + ex);
+		}
+	}
+
+	private void submit(RunResult result) {
 		TaskHandle handle = this.job.origin().handleForOperator();
 		if (handle == null || !handle.call(TaskCallReason.OPERATOR, () -> called(result))) {
 			logger.atInfo()

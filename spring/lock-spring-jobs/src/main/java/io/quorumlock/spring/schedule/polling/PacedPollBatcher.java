@@ -69,11 +69,12 @@ final class PacedPollBatcher extends PollBatcher {
 	@Override
 	synchronized CompletableFuture<?> send(Supplier<CompletableFuture<?>> requests) {
 		Poll poll = new Poll(requests, new CompletableFuture<>());
-		this.waiting.add(poll);
+		// In this order, a full heap costs only this poll
 		if (!this.busy) {
-			this.busy = true;
 			this.time.schedule(Duration.ZERO, this::sendBatch);
+			this.busy = true;
 		}
+		this.waiting.add(poll);
 		return poll.done();
 	}
 

@@ -76,17 +76,16 @@ final class PollTimer {
 
 	private synchronized void fireBy(long latest) {
 		long at = (this.requestedAt != null && this.requestedAt - latest < 0) ? this.requestedAt : latest;
-		if (!this.started || this.closed || this.polling) {
+		Timers.Timer former = this.timer;
+		if (!this.started || this.closed || this.polling || (former != null && this.firesAt - at <= 0)) {
 			return;
 		}
-		if (this.timer != null) {
-			if (this.firesAt - at <= 0) {
-				return;
-			}
-			this.timer.cancel();
-		}
-		this.firesAt = at;
+		// If the heap is full, the former timer keeps the polls going
 		this.timer = this.batcher.schedule(at, this::fire);
+		this.firesAt = at;
+		if (former != null) {
+			former.cancel();
+		}
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")

@@ -11,6 +11,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.LockName;
@@ -36,11 +37,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.invocation.InvocationOnMock;
 
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.util.ReflectionUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.mockito.AdditionalAnswers.answerVoid;
 import static org.mockito.ArgumentMatchers.any;
 import static org.mockito.BDDMockito.given;
@@ -74,11 +78,7 @@ class JobPollerTests {
 	@BeforeEach
 	void controlTime() {
 		given(this.time.now()).willReturn(NOW);
-		given(this.time.schedule(any(), any())).willAnswer((call) -> {
-			Runnable task = call.getArgument(1);
-			this.timers.add(task);
-			return (Timers.Timer) () -> this.timers.remove(task);
-		});
+		given(this.time.schedule(any(), any())).willAnswer(this::setTimer);
 	}
 
 	@ParameterizedTest
@@ -104,9 +104,7 @@ class JobPollerTests {
 			if (left.decrementAndGet() == 0) {
 				throw error;
 			}
-			Runnable task = call.getArgument(1);
-			this.timers.add(task);
-			return (Timers.Timer) () -> this.timers.remove(task);
+			return setTimer(call);
 		}).given(this.time).schedule(any(), any());
 		for (int i = 0; i < 20 && !this.timers.isEmpty(); i++) {
 			try {
@@ -120,6 +118,61 @@ class JobPollerTests {
 		if (this.timers.isEmpty()) {
 			then(this.time).should().reportLostTimers(error);
 		}
+	}
+
+	@Test
+	void fullHeapDoesNotCostTheTimerThatAnEarlierPollWasToReplace() {
+		PollTimer timer = new PollTimer(this.time, new PollBatcher(this.time, JobStore::none), mock(), mock());
+		timer.start();
+		timer.pollIn(Duration.ofMinutes(1));
+		failNextTimer();
+		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> timer.pollIn(Duration.ZERO));
+		assertThat(this.timers).hasSize(1);
+	}
+
+	@Test
+	void fullHeapCostsOnlyOnePollOfTheDynamicJobs() {
+		PacedPollBatcher batcher = new PacedPollBatcher(this.time, JobStore::none, () -> 1);
+		Supplier<CompletableFuture<?>> poll = () -> CompletableFuture.completedFuture(null);
+		failNextTimer();
+		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(() -> batcher.send(poll));
+		CompletableFuture<?> next = batcher.send(poll);
+		assertThat(this.timers).hasSize(1);
+		this.timers.remove().run();
+		assertThat(next).isCompleted();
+	}
+
+	@Test
+	void fullHeapAtTheFirstPollIsReported() {
+		JobPoller poller = this.registry.addFromCode(JOB, LOCK);
+		failNextTimer();
+		assertThatExceptionOfType(OutOfMemoryError.class).isThrownBy(poller::begin);
+		then(this.time).should().reportLostTimers(any());
+	}
+
+	@Test
+	void errorOfTheSchedulerCostsOnlyTheRunOfAnOperator() {
+		JobPoller poller = this.registry.addFromCode(JOB, LOCK);
+		poller.job().origin().calledFrom(this.decorator.withoutScheduler(null, () -> {
+		}, (task) -> {
+			throw new StackOverflowError();
+		}));
+		RunResult result = poller.operator().request();
+		this.timers.remove().run();
+		assertThatIllegalStateException().isThrownBy(() -> result.await(Duration.ZERO))
+			.withMessageContaining("StackOverflowError");
+	}
+
+	private void failNextTimer() {
+		willAnswer((call) -> {
+			throw new OutOfMemoryError("on purpose");
+		}).willAnswer(this::setTimer).given(this.time).schedule(any(), any());
+	}
+
+	private Timers.Timer setTimer(InvocationOnMock call) {
+		Runnable task = call.getArgument(1);
+		this.timers.add(task);
+		return () -> this.timers.remove(task);
 	}
 
 	@Test
