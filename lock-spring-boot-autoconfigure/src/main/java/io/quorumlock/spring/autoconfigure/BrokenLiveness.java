@@ -9,8 +9,10 @@ import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.EngineBreakdown;
 import io.quorumlock.time.MemoryRetry;
 
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 
@@ -38,7 +40,7 @@ final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEven
 	static void watch(QuorumLockManager manager, TimeSource time, ConfigurableApplicationContext context,
 			Executor callbacks) {
 		BrokenLiveness liveness = new BrokenLiveness(context, QuorumLockManager.internalsOf(manager).breakdown());
-		context.addApplicationListener(liveness);
+		context.addApplicationListener(liveness.new LateRegistration());
 		if (time instanceof SystemTimeSource timers) {
 			timers.reportTo(liveness.breakdown);
 		}
@@ -61,6 +63,22 @@ final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEven
 			AvailabilityChangeEvent.publish(this.context, Objects.requireNonNull(this.breakdown.cause()),
 					LivenessState.BROKEN);
 		}
+	}
+
+	/**
+	 * Registers the listener behind all others. Those that followed it would get
+	 * {@code BROKEN} before {@code CORRECT}, and keep the latter.
+	 */
+	private final class LateRegistration implements ApplicationListener<ApplicationStartedEvent> {
+
+		@Override
+		public void onApplicationEvent(ApplicationStartedEvent event) {
+			ConfigurableApplicationContext started = BrokenLiveness.this.context;
+			// A lazy bean that listens takes its place when it is created
+			started.getBeanProvider(ApplicationAvailability.class).getIfUnique();
+			started.addApplicationListener(BrokenLiveness.this);
+		}
+
 	}
 
 }
