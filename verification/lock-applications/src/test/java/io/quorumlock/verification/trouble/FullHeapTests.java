@@ -2,8 +2,11 @@ package io.quorumlock.verification.trouble;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -64,20 +67,16 @@ class FullHeapTests {
 
 	/**
 	 * @param where what the name of the allocating class must match
-	 * @param command what the application does meanwhile
-	 * @param allocations about how many allocations of these classes that takes
+	 * @param allocations about how many allocations of these classes the work takes
 	 */
 	@ParameterizedTest
 	@OpenEnded
 	@CsvSource(delimiter = ';', textBlock = """
-			redis      ; .*quorumlock.(internal|spring(?!.schedule)).* ; work ; 400 ; 150
-			redis      ; .*quorumlock.spring.schedule.*                ; job  ; 500 ; 150
-			redis      ; .*quorumlock.spring.schedule.item.*           ; job  ; 200 ; 50
-			redis      ; .*quorumlock.spring.schedule.polling.*        ; job  ; 100 ; 50
-			redis      ; .*quorumlock.(redis|time|node).*              ; work ; 600 ; 15
-			postgresql ; .*quorumlock.(jdbc|time|node).*               ; work ; 900 ; 15
+			redis      ; .*quorumlock.(internal|spring(?!.schedule)).* ; 400 ; 150
+			redis      ; .*quorumlock.(redis|time|node).*              ; 600 ; 15
+			postgresql ; .*quorumlock.(jdbc|time|node).*               ; 900 ; 15
 			""")
-	void errorAtASeededAllocationHoldsNobodyUp(String store, Pattern where, String command, int allocations, int trials)
+	void errorAtASeededAllocationHoldsNobodyUp(String store, Pattern where, int allocations, int trials)
 			throws Exception {
 		UnaryOperator<String> shop = FailingAllocationLoader.create(TroubledShop.class);
 		try (ConfigurableApplicationContext other = other(store); AutoCloseable closing = () -> shop.apply("close")) {
@@ -86,7 +85,7 @@ class FullHeapTests {
 				AtomicInteger left = new AtomicInteger(this.random.nextInt(allocations));
 				Allocations.failIf(() -> left.get() >= 0 && isIn(where) && left.getAndDecrement() == 0 && notePlace());
 				while (left.get() >= 0) {
-					shop.apply(command);
+					shop.apply("work");
 				}
 				if (check(shop, other).equals("broken")) {
 					shop.apply("close");
@@ -95,6 +94,44 @@ class FullHeapTests {
 			}
 		}
 		System.out.println("FULL HEAP " + store + " " + where + " " + this.verdicts);
+	}
+
+	/**
+	 * A sample would mostly hit the same few places, so each place fails once, in the
+	 * order in which the jobs reach it.
+	 */
+	@Test
+	@OpenEnded
+	void errorAtEachPlaceOfTheJobsHoldsNobodyUp() throws Exception {
+		Pattern where = Pattern.compile(".*quorumlock.spring.schedule.*");
+		Set<String> tried = ConcurrentHashMap.newKeySet();
+		UnaryOperator<String> shop = FailingAllocationLoader.create(TroubledShop.class);
+		try (ConfigurableApplicationContext other = other("redis"); AutoCloseable closing = () -> shop.apply("close")) {
+			start(shop, "redis");
+			while (tried.size() < Cases.count(30, Integer.MAX_VALUE) && failsAtANewPlace(shop, where, tried)) {
+				if (check(shop, other).equals("broken")) {
+					shop.apply("close");
+					start(shop, "redis");
+				}
+			}
+		}
+		System.out.println("FULL HEAP redis " + where + " " + this.verdicts);
+		assertThat(this.verdicts).containsKey("works");
+	}
+
+	private static boolean failsAtANewPlace(UnaryOperator<String> shop, Pattern where, Set<String> tried) {
+		AtomicBoolean hasFailed = new AtomicBoolean();
+		Allocations.failIf(() -> {
+			synchronized (hasFailed) {
+				return !hasFailed.get() && isIn(where) && tried.add(places().get(0).toString())
+						&& hasFailed.compareAndSet(false, true) && notePlace();
+			}
+		});
+		for (int runs = 0; runs < 50 && !hasFailed.get(); runs++) {
+			shop.apply("job");
+		}
+		Allocations.heal();
+		return hasFailed.get();
 	}
 
 	@ParameterizedTest

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -155,15 +156,20 @@ public final class ItemJobDetector {
 	private void begin(ItemJob job, TaskCall taskCall) {
 		JobPoller poller = job.poller();
 		RunResult result = RunResult.of(poller.job(), taskCall.reason());
-		if (!poller.operator().begin(taskCall.reason(), result)) {
+		// A full heap must not come between the beginning and the promise of its end
+		AtomicBoolean hasBegun = new AtomicBoolean();
+		taskCall.onEnd((failure) -> {
+			if (hasBegun.get()) {
+				poller.operator().end();
+				poller.on(PollEvent.ITEM_CALL_ENDED);
+			}
+		});
+		hasBegun.set(poller.operator().begin(taskCall.reason(), result));
+		if (!hasBegun.get()) {
 			taskCall.skip();
 			poller.on(PollEvent.CALL_REFUSED);
 			return;
 		}
-		taskCall.onEnd((failure) -> {
-			poller.operator().end();
-			poller.on(PollEvent.ITEM_CALL_ENDED);
-		});
 		RoundCall call = call(job, taskCall);
 		if (result != null) {
 			call.reportTo(result);

@@ -126,16 +126,24 @@ public final class ItemQueue implements RoundParticipation {
 	}
 
 	void endCall(ItemRound round, @Nullable Throwable failure) {
-		boolean isDue;
-		synchronized (this) {
-			boolean isCutShort = failure != null && this.application.isEnding();
-			round.endCall(failure == null, (failure != null && !isCutShort) ? HistoryEntry.describe(failure) : null);
-			round.noteException(failure);
-			isDue = failure != null || !round.isActive();
+		try {
+			if (noteEnd(round, failure)) {
+				this.reports.report(List.of(round));
+			}
 		}
-		if (isDue) {
-			this.reports.report(List.of(round));
+		catch (VirtualMachineError ex) {
+			// The round may wait for the end of this call for ever
+			this.time.reportLostTimers(ex);
+			throw ex;
 		}
+	}
+
+	/** Returns whether the round must be reported now. */
+	private synchronized boolean noteEnd(ItemRound round, @Nullable Throwable failure) {
+		boolean isCutShort = failure != null && this.application.isEnding();
+		round.endCall(failure == null, (failure != null && !isCutShort) ? HistoryEntry.describe(failure) : null);
+		round.noteException(failure);
+		return failure != null || !round.isActive();
 	}
 
 	/**

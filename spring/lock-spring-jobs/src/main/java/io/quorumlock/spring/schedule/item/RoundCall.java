@@ -64,6 +64,8 @@ final class RoundCall {
 	 */
 	private final @Nullable ItemRound round;
 
+	private final @Nullable RunScope scope;
+
 	private @Nullable LockException refusal;
 
 	private int refusals;
@@ -79,15 +81,19 @@ final class RoundCall {
 		this.job = poller.job();
 		this.queue = queue;
 		this.taskCall = taskCall;
-		ItemRound joined = join();
-		this.round = joined;
-		if (joined != null) {
-			RunScope scope = new RunScope(joined.run());
-			taskCall.onEnd((failure) -> {
-				scope.close();
-				queue.endCall(joined, failure);
-				poller.on(PollEvent.ROUND_CHANGED);
-			});
+		// A full heap must not come between the join and the promise of its end
+		taskCall.onEnd(this::end);
+		this.round = join();
+		this.scope = (this.round != null) ? new RunScope(this.round.run()) : null;
+	}
+
+	private void end(@Nullable Throwable failure) {
+		if (this.scope != null) {
+			this.scope.close();
+		}
+		if (this.round != null) {
+			this.queue.endCall(this.round, failure);
+			this.poller.on(PollEvent.ROUND_CHANGED);
 		}
 	}
 

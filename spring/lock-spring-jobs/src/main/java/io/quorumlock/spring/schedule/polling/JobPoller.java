@@ -187,12 +187,7 @@ public final class JobPoller {
 
 	/** Feeds an event to the state machine, and carries out the effect. */
 	public void on(PollEvent event) {
-		RunHistory history = this.job.view().history();
-		PollState.Transition transition;
-		synchronized (this) {
-			transition = this.state.on(event, history);
-			this.state = transition.next();
-		}
+		PollState.Transition transition = advance(event);
 		switch (transition.effect()) {
 			case PLAN -> this.timer.plan();
 			case PLAN_LATER -> {
@@ -204,6 +199,22 @@ public final class JobPoller {
 			case SUBMIT_CALL -> submitCall();
 			case NONE -> {
 			}
+		}
+	}
+
+	private PollState.Transition advance(PollEvent event) {
+		try {
+			RunHistory history = this.job.view().history();
+			synchronized (this) {
+				PollState.Transition transition = this.state.on(event, history);
+				this.state = transition.next();
+				return transition;
+			}
+		}
+		catch (VirtualMachineError ex) {
+			// The state machine may wait for this event for ever
+			this.time.reportLostTimers(ex);
+			throw ex;
 		}
 	}
 

@@ -103,8 +103,14 @@ public final class OperatorRuns {
 	public synchronized boolean begin(TaskCallReason reason, @Nullable RunResult result) {
 		boolean hasBegun = this.job.begin(reason);
 		if (result != null) {
-			this.submitted.forEach((each) -> each.follow(hasBegun ? result : this.next));
-			this.submitted.clear();
+			try {
+				this.submitted.forEach((each) -> each.follow(hasBegun ? result : this.next));
+				this.submitted.clear();
+			}
+			catch (OutOfMemoryError ex) {
+				// The caller must learn that the job is busy. Those who wait for the
+				// run get a failure instead of its result.
+			}
 		}
 		return hasBegun;
 	}

@@ -97,8 +97,18 @@ public final class TaskCall {
 		}
 		finally {
 			CURRENT.set(outer);
-			for (Consumer<@Nullable Throwable> ending : this.endings) {
-				ending.accept(failure);
+			end(0, failure);
+		}
+	}
+
+	/** Runs the endings from an index on, even if one of them throws. */
+	private void end(int index, @Nullable Throwable failure) {
+		if (index < this.endings.size()) {
+			try {
+				this.endings.get(index).accept(failure);
+			}
+			finally {
+				end(index + 1, failure);
 			}
 		}
 	}
