@@ -2,15 +2,14 @@ package io.quorumlock.spring.schedule.polling;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-import io.quorumlock.Lease;
 import io.quorumlock.LockName;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.internal.LibraryRequest;
+import io.quorumlock.spring.schedule.repository.BriefLeases;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.repository.RunRepository;
 import io.quorumlock.spring.schedule.stored.SavedRun;
@@ -103,12 +102,14 @@ final class JobStateReplicator {
 			return CompletableFuture.completedFuture(false);
 		}
 		String role = this.job.declaredLock().role();
-		CompletableFuture<Optional<Lease>> acquisition = (role != null)
-				? CompletableFuture.completedFuture(LibraryRequest.run(this.roles.apply(role)::enter))
-				: this.store.get().tryLock(lock, Duration.ZERO);
-		return acquisition.thenCompose((found) -> found
-			.map((lease) -> copy(this.job.repository().under(lease)).whenComplete((done, failure) -> lease.release()))
-			.orElseGet(() -> CompletableFuture.completedFuture(false)));
+		return BriefLeases.under((holder) -> {
+			if (role != null) {
+				holder.accept(LibraryRequest.run(this.roles.apply(role)::enter).orElse(null));
+			}
+			else {
+				this.store.get().tryLock(lock, Duration.ZERO, holder);
+			}
+		}, (lease) -> copy(this.job.repository().under(lease)));
 	}
 
 	private boolean isNearARun() {

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import io.quorumlock.annotation.OnMissed;
 import io.quorumlock.election.Leadership;
 import io.quorumlock.spring.method.job.JobLock;
+import io.quorumlock.spring.schedule.repository.BriefLeases;
 import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.spring.schedule.scheduler.TaskHandle;
 import io.quorumlock.spring.schedule.stored.JobView;
@@ -50,11 +51,11 @@ record MissedRunDetector(JobState job, Supplier<JobStore> store, ApplicationStat
 		if (isBlind() || !(this.job.declaredLock() instanceof JobLock.Plain) || this.stateReader.isLockFree()) {
 			return CompletableFuture.completedFuture(true);
 		}
-		return this.store.get()
-			.tryLock(Objects.requireNonNull(this.job.lock()), LOCK_WAIT)
-			.thenCompose((found) -> found
-				.map((lease) -> lease.release().thenCompose((done) -> afterWaiting.get()).thenApply((done) -> true))
-				.orElseGet(() -> CompletableFuture.completedFuture(false)));
+		return BriefLeases
+			.under((holder) -> this.store.get().tryLock(Objects.requireNonNull(this.job.lock()), LOCK_WAIT, holder),
+					(lease) -> CompletableFuture.completedFuture(true))
+			.thenCompose((wasFree) -> wasFree ? afterWaiting.get().thenApply((done) -> true)
+					: CompletableFuture.completedFuture(false));
 	}
 
 	PollEvent finding(PollState state, RoundParticipation rounds, boolean isLockFree) {

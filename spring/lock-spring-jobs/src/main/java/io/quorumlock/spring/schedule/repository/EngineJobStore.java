@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
@@ -15,6 +16,7 @@ import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.engine.Coordination;
 import io.quorumlock.quorum.lease.EngineAnswers;
+import org.jspecify.annotations.Nullable;
 
 /** The store as the engine of the starter's lock manager reaches it. */
 record EngineJobStore(Coordination engine) implements JobStore {
@@ -79,23 +81,27 @@ record EngineJobStore(Coordination engine) implements JobStore {
 	}
 
 	@Override
-	public CompletableFuture<Lease> controlLock(String key) {
+	public CompletableFuture<Void> controlLock(String key, Consumer<Lease> holder) {
 		LockName lock = LockName.ofJob(key);
 		Duration wait = Collections.max(List.of(SHORTEST_WAIT, this.engine.settings().storeTimeout()));
-		return acquire(lock, wait).thenApply((outcome) -> {
+		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
+		CompletableFuture<Void> taken = result.thenAccept((outcome) -> {
 			if (outcome instanceof AcquireResult.Acquired acquired) {
-				return acquired.lease();
+				holder.accept(acquired.lease());
+				return;
 			}
 			throw (outcome instanceof AcquireResult.Unavailable unavailable)
 					? unavailable.after(wait).toException(lock, this.engine.settings().quorum())
 					: new LockNotAcquiredException(lock, wait);
 		});
+		this.engine.acquire(LeaseRequest.of(lock), wait, result::complete);
+		return taken;
 	}
 
 	@Override
-	public CompletableFuture<Optional<Lease>> tryLock(LockName lock, Duration wait) {
-		return acquire(lock, wait).thenApply((outcome) -> (outcome instanceof AcquireResult.Acquired acquired)
-				? Optional.of(acquired.lease()) : Optional.empty());
+	public void tryLock(LockName lock, Duration wait, Consumer<@Nullable Lease> holder) {
+		this.engine.acquire(LeaseRequest.of(lock), wait, (outcome) -> holder
+			.accept((outcome instanceof AcquireResult.Acquired acquired) ? acquired.lease() : null));
 	}
 
 	@Override
@@ -111,12 +117,6 @@ record EngineJobStore(Coordination engine) implements JobStore {
 		CompletableFuture<OwnerReport> owner = new CompletableFuture<>();
 		this.engine.queryAgreedOwner(lock, owner::complete);
 		return answers().guard(owner, lock).thenApply((report) -> Optional.of(report).filter(OwnerReport::quorum));
-	}
-
-	private CompletableFuture<AcquireResult> acquire(LockName lock, Duration wait) {
-		CompletableFuture<AcquireResult> result = new CompletableFuture<>();
-		this.engine.acquire(LeaseRequest.of(lock), wait, result::complete);
-		return result;
 	}
 
 }

@@ -2,24 +2,20 @@ package io.quorumlock.spring.schedule.repository;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
 import io.quorumlock.LockException;
 import io.quorumlock.LockName;
 import io.quorumlock.QuorumUnavailableException;
-import io.quorumlock.internal.EngineLease;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.quorum.engine.Coordination;
-import io.quorumlock.spring.time.Futures;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -76,40 +72,19 @@ public sealed interface JobStore permits EngineJobStore, NoJobStore {
 	 */
 	default <T> CompletableFuture<T> locked(List<String> keys,
 			Function<Function<String, Lease>, CompletableFuture<T>> work) {
-		// A full heap must not cost a lock, so the whole chain exists before the first
-		// request
 		List<String> sorted = List.copyOf(new TreeSet<>(keys));
-		AtomicReferenceArray<@Nullable Lease> held = new AtomicReferenceArray<>(sorted.size());
+		BriefLeases held = new BriefLeases(sorted.size());
 		CompletableFuture<Boolean> start = new CompletableFuture<>();
 		CompletableFuture<?> acquired = start;
 		for (int i = 0; i < sorted.size(); i++) {
 			int index = i;
-			acquired = acquired.thenCompose((former) -> controlLock(sorted.get(index)))
-				.thenAccept((lease) -> held.set(index, lease));
+			acquired = acquired
+				.thenCompose((former) -> controlLock(sorted.get(index), (lease) -> held.keep(index, lease)));
 		}
-		CompletableFuture<T> result = acquired
-			.thenCompose((done) -> work.apply((key) -> Objects.requireNonNull(held.get(sorted.indexOf(key)))));
-		CompletableFuture<T> released = result.handle((value, failure) -> release(held))
-			.thenCompose(Function.identity())
-			.thenCompose((done) -> result);
+		CompletableFuture<T> released = held
+			.releaseAfter(acquired.thenCompose((done) -> work.apply((key) -> held.get(sorted.indexOf(key)))));
 		start.complete(true);
 		return released;
-	}
-
-	private static CompletableFuture<List<Void>> release(AtomicReferenceArray<@Nullable Lease> held) {
-		try {
-			return Futures.all(IntStream.range(0, held.length()).mapToObj(held::get).filter(Objects::nonNull).toList(),
-					Lease::release);
-		}
-		catch (Error ex) {
-			for (int i = 0; i < held.length(); i++) {
-				Lease lease = held.get(i);
-				if (lease != null) {
-					EngineLease.discard(lease);
-				}
-			}
-			throw ex;
-		}
 	}
 
 	/**
@@ -136,14 +111,14 @@ public sealed interface JobStore permits EngineJobStore, NoJobStore {
 	 */
 	<T> T await(CompletableFuture<T> answer);
 
-	/** Takes the control lock of one key, or fails with a {@link LockException}. */
-	CompletableFuture<Lease> controlLock(String key);
+	/** Passes on the control lock of one key, or fails with a {@link LockException}. */
+	CompletableFuture<Void> controlLock(String key, Consumer<Lease> holder);
 
 	/**
-	 * Takes a lock, and completes with an empty result if that does not succeed within
-	 * the wait time.
+	 * Takes a lock for {@link BriefLeases}. It passes on the lease, or {@code null} if it
+	 * gets none within the wait time.
 	 */
-	CompletableFuture<Optional<Lease>> tryLock(LockName lock, Duration wait);
+	void tryLock(LockName lock, Duration wait, Consumer<@Nullable Lease> holder);
 
 	/** Reads a saved value without holding its lock. */
 	CompletableFuture<Optional<Checkpoint.Saved>> query(LockName lock, String key);

@@ -3,6 +3,7 @@ package io.quorumlock.spring.schedule.repository;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.Lease;
@@ -10,6 +11,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.quorum.acquire.OwnerReport;
 import io.quorumlock.spring.time.Futures;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Takes the place of the store if the application has replaced the lock manager with its
@@ -61,13 +63,14 @@ final class NoJobStore implements JobStore {
 	}
 
 	@Override
-	public CompletableFuture<Lease> controlLock(String key) {
-		return CompletableFuture.completedFuture(LeaseScope.unlocked());
+	public CompletableFuture<Void> controlLock(String key, Consumer<Lease> holder) {
+		holder.accept(LeaseScope.unlocked());
+		return CompletableFuture.completedFuture(null);
 	}
 
 	@Override
-	public CompletableFuture<Optional<Lease>> tryLock(LockName lock, Duration wait) {
-		return CompletableFuture.completedFuture(Optional.empty());
+	public void tryLock(LockName lock, Duration wait, Consumer<@Nullable Lease> holder) {
+		holder.accept(null);
 	}
 
 	@Override
