@@ -98,17 +98,21 @@ class FullHeapTests {
 
 	/**
 	 * A sample would mostly hit the same few places, so each place fails once, in the
-	 * order in which the jobs reach it.
+	 * order in which the application reaches it.
 	 */
-	@Test
+	@ParameterizedTest
 	@OpenEnded
-	void errorAtEachPlaceOfTheJobsHoldsNobodyUp() throws Exception {
-		Pattern where = Pattern.compile(".*quorumlock.spring.schedule.*");
+	@CsvSource(delimiter = ';', textBlock = """
+			.*quorumlock.(internal|spring(?!.schedule)).* ; work
+			.*quorumlock.spring.schedule.*                ; job
+			""")
+	void errorAtEachPlaceHoldsNobodyUp(Pattern where, String command) throws Exception {
 		Set<String> tried = ConcurrentHashMap.newKeySet();
 		UnaryOperator<String> shop = FailingAllocationLoader.create(TroubledShop.class);
 		try (ConfigurableApplicationContext other = other("redis"); AutoCloseable closing = () -> shop.apply("close")) {
 			start(shop, "redis");
-			while (tried.size() < Cases.count(30, Integer.MAX_VALUE) && failsAtANewPlace(shop, where, tried)) {
+			while (tried.size() < Cases.count(30, Integer.MAX_VALUE)
+					&& failsAtANewPlace(() -> shop.apply(command), where, tried)) {
 				if (check(shop, other).equals("broken")) {
 					shop.apply("close");
 					start(shop, "redis");
@@ -119,7 +123,7 @@ class FullHeapTests {
 		assertThat(this.verdicts).containsKey("works");
 	}
 
-	private static boolean failsAtANewPlace(UnaryOperator<String> shop, Pattern where, Set<String> tried) {
+	private static boolean failsAtANewPlace(Runnable work, Pattern where, Set<String> tried) {
 		AtomicBoolean hasFailed = new AtomicBoolean();
 		Allocations.failIf(() -> {
 			synchronized (hasFailed) {
@@ -128,7 +132,7 @@ class FullHeapTests {
 			}
 		});
 		for (int runs = 0; runs < 50 && !hasFailed.get(); runs++) {
-			shop.apply("job");
+			work.run();
 		}
 		Allocations.heal();
 		return hasFailed.get();
