@@ -12,6 +12,7 @@ import io.quorumlock.time.MemoryRetry;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -20,7 +21,7 @@ import org.springframework.context.ConfigurableApplicationContext;
  * Publishes {@link LivenessState#BROKEN} when an error has stopped the lock engine, so
  * that the platform restarts the instance.
  */
-final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEvent<LivenessState>> {
+final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEvent<?>> {
 
 	private final ConfigurableApplicationContext context;
 
@@ -49,11 +50,13 @@ final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEven
 
 	/**
 	 * Spring Boot publishes {@code CORRECT} at the end of the start, even after a
-	 * breakdown.
+	 * breakdown. The listeners of a parent context get that event after this one, so they
+	 * are corrected when the readiness follows.
 	 */
 	@Override
-	public void onApplicationEvent(AvailabilityChangeEvent<LivenessState> event) {
-		if (event.getState() == LivenessState.CORRECT && this.breakdown.hasOccurred()) {
+	public void onApplicationEvent(AvailabilityChangeEvent<?> event) {
+		if ((event.getState() == LivenessState.CORRECT || event.getState() == ReadinessState.ACCEPTING_TRAFFIC)
+				&& this.breakdown.hasOccurred()) {
 			publish();
 		}
 	}
@@ -74,9 +77,19 @@ final class BrokenLiveness implements ApplicationListener<AvailabilityChangeEven
 		@Override
 		public void onApplicationEvent(ApplicationStartedEvent event) {
 			ConfigurableApplicationContext started = BrokenLiveness.this.context;
-			// A lazy bean that listens takes its place when it is created
-			started.getBeanProvider(ApplicationAvailability.class).getIfUnique();
-			started.addApplicationListener(BrokenLiveness.this);
+			// An earlier listener may have closed the application
+			if (started.isActive()) {
+				// A lazy bean that listens takes its place when it is created
+				started.getBeanProvider(ApplicationAvailability.class).getIfUnique();
+				// The event of a child application may have come first
+				started.removeApplicationListener(BrokenLiveness.this);
+				started.addApplicationListener(BrokenLiveness.this);
+			}
+		}
+
+		@Override
+		public boolean supportsAsyncExecution() {
+			return false;
 		}
 
 	}

@@ -338,7 +338,7 @@ public final class ItemQueue implements RoundParticipation {
 		try {
 			handler.accept(failure);
 		}
-		catch (OutOfMemoryError ex) {
+		catch (VirtualMachineError ex) {
 			// The failure has been logged, and the other items must go on
 		}
 	}

@@ -202,9 +202,19 @@ record ItemRunner(JobState job, Supplier<JobStore> store, TimeSource time, Appli
 	}
 
 	static void logFailure(JobState job, String item, Throwable failure) {
+		try {
+			logWithCause(job, item, failure);
+		}
+		catch (StackOverflowError ex) {
+			// It comes from the message of the failure, which must still be saved
+			logWithCause(job, item, ex);
+		}
+	}
+
+	private static void logWithCause(JobState job, String item, Throwable cause) {
 		logger.atError()
 			.addKeyValue("job", job.name())
-			.setCause(failure)
+			.setCause(cause)
 			.log("Item {} of {} failed. It runs again in the next round, or when you run the job by hand", item,
 					job.name());
 	}

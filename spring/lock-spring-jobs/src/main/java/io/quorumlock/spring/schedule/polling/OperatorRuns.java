@@ -66,7 +66,21 @@ public final class OperatorRuns {
 		}
 		catch (VirtualMachineError ex) {
 			// It may come from the application's TaskDecorator, and costs only this run
-			giveUp(result, "an error has occurred while it was passed to the scheduler: " + ex);
+			failed(result, ex);
+		}
+	}
+
+	private void failed(RunResult result, VirtualMachineError error) {
+		try {
+			giveUp(result, "an error has occurred while it was passed to the scheduler: " + error);
+			logger.atError()
+				.addKeyValue("job", this.job.name())
+				.setCause(error)
+				.log("Job {} does not run now, because it could not be passed to the scheduler. Look at the cause, "
+						+ "and run the job again", this.job.name());
+		}
+		catch (OutOfMemoryError ex) {
+			// A caller that waits for the run has a timeout
 		}
 	}
 

@@ -123,8 +123,19 @@ public record HistoryEntry(Instant dueAt, Instant startedAt, String instance, @N
 	}
 
 	private static String name(Throwable failure) {
-		return errorLine(ClassUtils.getShortName(failure.getClass())
-				+ ((failure.getMessage() != null) ? ": " + failure.getMessage().strip() : ""));
+		String message = messageOf(failure);
+		return errorLine(
+				ClassUtils.getShortName(failure.getClass()) + ((message != null) ? ": " + message.strip() : ""));
+	}
+
+	/** The message is the application's code, and may print entities in a cycle. */
+	private static @Nullable String messageOf(Throwable failure) {
+		try {
+			return failure.getMessage();
+		}
+		catch (StackOverflowError ex) {
+			return null;
+		}
 	}
 
 	public boolean isSameRun(HistoryEntry other) {

@@ -72,6 +72,18 @@ class PasswordMaskerTests {
 			.isEqualTo("redis://******@host");
 	}
 
+	@Test
+	void failureWhoseMessageOverflowsTheStackIsDescribedByItsClass() {
+		assertThat(HistoryEntry.describe(new IllegalStateException() {
+
+			@Override
+			public String getMessage() {
+				throw new StackOverflowError();
+			}
+
+		})).startsWith(getClass().getSimpleName()).doesNotContain(":");
+	}
+
 	/** The message may be cut anywhere, and both an exception and its cause are shown. */
 	@Test
 	@OpenEnded
