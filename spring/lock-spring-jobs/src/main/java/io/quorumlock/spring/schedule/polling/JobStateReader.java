@@ -112,7 +112,7 @@ final class JobStateReader {
 	 */
 	private CompletableFuture<JobView> confirmRunning(LockName lock, JobView view) {
 		return this.store.get().owner(lock).thenCompose((report) -> {
-			if (report.isEmpty() || !hasLeft(view.history().runs().get(0), report.get())) {
+			if (report.isEmpty() || isUndecided(report.get()) || !hasLeft(view.history().runs().get(0), report.get())) {
 				return CompletableFuture.completedFuture(view);
 			}
 			// The run may have ended normally in between, so read again
@@ -137,6 +137,14 @@ final class JobStateReader {
 			this.job.setClockLead(Duration.between(history.runs().get(0).startedAt(), this.job.now().minus(age)));
 		}
 		return seen.view();
+	}
+
+	/**
+	 * No quorum names a holder, and yet the lock cannot be granted. That is so if the
+	 * holder had a bare majority, and one of its nodes has just failed.
+	 */
+	private static boolean isUndecided(OwnerReport report) {
+		return report.holder() == null && !report.remaining().isZero();
 	}
 
 	private static boolean hasLeft(HistoryEntry run, OwnerReport report) {

@@ -219,14 +219,24 @@ class JobPollerTests {
 		assertThat(isRunning("app-1", "app-10")).isFalse();
 	}
 
+	@Test
+	void runGoesOnWhileTheLockHasNoAgreedHolderButCannotBeGranted() {
+		assertThat(isRunning("app-1", new OwnerReport(null, Duration.ofSeconds(9), 3, true, null))).isTrue();
+		assertThat(isRunning("app-1", new OwnerReport(null, Duration.ZERO, 3, true, null))).isFalse();
+	}
+
 	private boolean isRunning(String runner, String holder) {
+		return isRunning(runner, new OwnerReport(new HolderOrWaiter(holder, 1), Duration.ofSeconds(1), 1, true, null));
+	}
+
+	private boolean isRunning(String runner, OwnerReport report) {
 		HistoryEntry run = new HistoryEntry(NOW, NOW, runner, null, HistoryEntry.Outcome.RUNNING, null);
 		Checkpoint.Saved history = new Checkpoint.Saved(new RunHistory(List.of(run), false).text(), Duration.ZERO);
 		useStore((key) -> CompletableFuture
 			.completedFuture(key.startsWith(RunHistory.key("")) ? Optional.of(history) : Optional.empty()));
 		willAnswer((call) -> {
 			Consumer<OwnerReport> answer = call.getArgument(1);
-			answer.accept(new OwnerReport(new HolderOrWaiter(holder, 1), Duration.ofSeconds(1), 1, true, null));
+			answer.accept(report);
 			return null;
 		}).given(this.engine).queryAgreedOwner(any(), any());
 		return this.registry.addFromCode(JOB, LOCK).readStatus().join().state() == JobStatus.State.RUNNING;
