@@ -51,7 +51,8 @@ public final class ServerError {
 		}
 		if (message.contains("Lua scripting support disabled")) {
 			return new NodeProblem(Kind.REFUSED,
-					"refused: the server runs no scripts, which locks need; start Garnet with --lua");
+					"refused: the server runs no scripts, which locks need; start Garnet with --lua and "
+							+ "--lua-transaction-mode");
 		}
 		if (message.contains("DB index is out of range") || message.contains("SELECT is not allowed")) {
 			return new NodeProblem(Kind.REFUSED,

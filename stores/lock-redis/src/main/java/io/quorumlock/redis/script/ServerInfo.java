@@ -96,6 +96,13 @@ public record ServerInfo(Map<String, String> values) {
 				.log("The Redis server '{}' has maxmemory-policy {}. Set it to noeviction or a volatile policy "
 						+ "before you set maxmemory, or Redis deletes locks when memory runs short", node, policy);
 		}
+		if (this.values.containsKey("garnet_version") && isNew.test("garnet")) {
+			logger.atWarn()
+				.addKeyValue("node", node)
+				.log("The server '{}' is Garnet, on which this library has never run. Unless Garnet is started with "
+						+ "--lua-transaction-mode, its scripts are not atomic, and two instances may hold the same "
+						+ "lock. The library cannot see that option. Check it, or use Redis or Valkey", node);
+		}
 	}
 
 	private String value(String key) {

@@ -71,7 +71,7 @@ class NodeProblemTests {
 	@Test
 	void serverThatRunsNoScripts() {
 		assertThat(ServerError.read("ERR This instance has Lua scripting support disabled").reason())
-			.endsWith("start Garnet with --lua");
+			.endsWith("start Garnet with --lua and --lua-transaction-mode");
 	}
 
 	@Test
