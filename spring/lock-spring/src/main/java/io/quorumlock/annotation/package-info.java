@@ -34,7 +34,8 @@
  * <li>{@code resilience4j.circuitbreaker.circuit-breaker-aspect-order: 2}
  * <li>{@code resilience4j.ratelimiter.rate-limiter-aspect-order: 3}
  * <li>{@code resilience4j.timelimiter.time-limiter-aspect-order: 4}
- * <li>{@code resilience4j.bulkhead.bulkhead-aspect-order: 5}
+ * <li>{@code resilience4j.bulkhead.bulkhead-aspect-order: 5}, only with Resilience4j 2.4
+ * or later. With 2.3, which Spring Cloud may bring, this property stops the start.
  * </ul>
  * <p>
  * The numbers are Spring's order values, where a lower value runs further outside. The
@@ -54,9 +55,10 @@
  * while the work still runs. {@code @Bulkhead(type = THREADPOOL)} runs the method on
  * another thread, and so does {@code @Retry} from the second attempt on. There,
  * {@code Lease.current()} and nested calls do not find the lease, and transactions are
- * not fenced. Move these annotations to a method of another bean, or set all five order
- * properties. A caller then gets its timeout, and the lock stays held until the work has
- * ended. On a {@code @Scheduled} method, remove these annotations instead.
+ * not fenced. Move these annotations to a method of another bean, or set the order
+ * properties, of which only the thread pool needs the last. A caller then gets its
+ * timeout, and the lock stays held until the work has ended. On a {@code @Scheduled}
+ * method, remove these annotations instead.
  * <p>
  * On a method that returns a {@code Mono} or a {@code Flux}, {@code @Retry} keeps the
  * lease. {@code @TimeLimiter} cancels the subscription, which releases the lock as any

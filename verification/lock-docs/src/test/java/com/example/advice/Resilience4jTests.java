@@ -59,7 +59,10 @@ class Resilience4jTests {
 	private static final String[] OUTSIDE = { "resilience4j.retry.retry-aspect-order=1",
 			"resilience4j.circuitbreaker.circuit-breaker-aspect-order=2",
 			"resilience4j.ratelimiter.rate-limiter-aspect-order=3",
-			"resilience4j.timelimiter.time-limiter-aspect-order=4", "resilience4j.bulkhead.bulkhead-aspect-order=5" };
+			"resilience4j.timelimiter.time-limiter-aspect-order=4" };
+
+	/** Resilience4j has this property from version 2.4 on. */
+	private static final String BULKHEAD_OUTSIDE = "resilience4j.bulkhead.bulkhead-aspect-order=5";
 
 	private final ApplicationContextRunner runner = RetryOrder.application()
 		.withConfiguration(AutoConfigurations.of(RetryAutoConfiguration.class, CircuitBreakerAutoConfiguration.class,
@@ -126,8 +129,18 @@ class Resilience4jTests {
 	}
 
 	@Test
+	void annotationsWorkOutsideTheLockWithoutTheOrderOfTheBulkhead(CapturedOutput output) {
+		this.runner.withBean(Limited.class).withPropertyValues(OUTSIDE).run((context) -> {
+			Limited bank = context.getBean(Limited.class);
+			assertProtected(lead(context), bank::pay, bank::repeat);
+		});
+		assertThat(output).doesNotContain(WARNING);
+	}
+
+	@Test
 	void annotationsWorkOutsideTheLockExceptOnAJob(CapturedOutput output) {
-		this.runner.withBean(Harmful.class).withBean(Pooled.class).withPropertyValues(OUTSIDE).run((context) -> {
+		ApplicationContextRunner outside = this.runner.withPropertyValues(OUTSIDE).withPropertyValues(BULKHEAD_OUTSIDE);
+		outside.withBean(Harmful.class).withBean(Pooled.class).run((context) -> {
 			Harmful bank = context.getBean(Harmful.class);
 			assertProtected(lead(context), bank::pay, bank::repeat);
 		});
@@ -263,6 +276,23 @@ class Resilience4jTests {
 		@RateLimiter(name = "bank")
 		@TimeLimiter(name = "short")
 		@Bulkhead(name = "bank", type = Bulkhead.Type.THREADPOOL)
+		public CompletableFuture<String> pay(Work work) {
+			return super.pay(work);
+		}
+
+		@Override
+		@Retry(name = "bank")
+		public CompletableFuture<Boolean> repeat(AtomicInteger attempts) {
+			return super.repeat(attempts);
+		}
+
+	}
+
+	static class Limited extends Bank {
+
+		@Override
+		@TimeLimiter(name = "short")
+		@Bulkhead(name = "bank")
 		public CompletableFuture<String> pay(Work work) {
 			return super.pay(work);
 		}
