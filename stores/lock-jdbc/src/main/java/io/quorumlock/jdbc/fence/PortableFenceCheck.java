@@ -139,12 +139,12 @@ final class PortableFenceCheck implements FenceCheck {
 		}
 		catch (SQLException ex) {
 			boolean isDuplicate = PlainSql.breaksConstraint(ex);
-			if (!isDuplicate && !PortableTable.isConflict(ex)) {
+			if (!isDuplicate && !PortableFailures.isConflict(ex)) {
 				throw ex;
 			}
 			if (state == State.RUNNING) {
 				throw new SQLTransactionRollbackException("Another transaction has written the row of lock '" + name
-						+ "' in the fence table. Repeat the transaction", PortableTable.CONFLICT, ex);
+						+ "' in the fence table. Repeat the transaction", PortableFailures.CONFLICT, ex);
 			}
 			this.connection.rollback();
 			// Any other constraint would be broken again and again
@@ -188,7 +188,7 @@ final class PortableFenceCheck implements FenceCheck {
 			this.connection.commit();
 		}
 		catch (SQLException ex) {
-			if (!PortableTable.isConflict(ex)) {
+			if (!PortableFailures.isConflict(ex)) {
 				throw ex;
 			}
 			this.connection.rollback();

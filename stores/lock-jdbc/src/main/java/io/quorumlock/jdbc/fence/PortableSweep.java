@@ -119,7 +119,7 @@ final class PortableSweep {
 			return true;
 		}
 		catch (SQLException ex) {
-			if (!FenceBlockerFinder.isTimeout(ex) && !PortableTable.isConflict(ex)) {
+			if (!FenceBlockerFinder.isTimeout(ex) && !PortableFailures.isConflict(ex)) {
 				throw ex;
 			}
 			return false;

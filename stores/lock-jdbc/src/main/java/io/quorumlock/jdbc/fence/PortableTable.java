@@ -33,16 +33,7 @@ final class PortableTable {
 	/** How many rows a query returns at most. */
 	static final int MAX_ROWS = 1000;
 
-	/** The SQL state for a deadlock or a failure to serialize. */
-	static final String CONFLICT = "40001";
-
-	private static final int ORACLE_CANNOT_SERIALIZE = 8177;
-
 	private static final int NAME_LENGTH = 200;
-
-	private static final String DERBY_LOCK_TIMEOUT = "40XL1";
-
-	private static final int SQL_SERVER_UNKNOWN_TABLE = 208;
 
 	private final Connection connection;
 
@@ -120,7 +111,7 @@ final class PortableTable {
 			return statement.getUpdateCount();
 		}
 		catch (SQLException ex) {
-			throw explain(ex);
+			throw PortableFailures.translate(ex, this.vendor, this.name);
 		}
 	}
 
@@ -131,7 +122,7 @@ final class PortableTable {
 			return PlainSql.readAll(statement.getResultSet(), mapper);
 		}
 		catch (SQLException ex) {
-			throw explain(ex);
+			throw PortableFailures.translate(ex, this.vendor, this.name);
 		}
 	}
 
@@ -165,24 +156,6 @@ final class PortableTable {
 			}
 			throw ex;
 		}
-	}
-
-	private SQLException explain(SQLException failure) {
-		String state = String.valueOf(failure.getSQLState());
-		if (state.equals(DERBY_LOCK_TIMEOUT)) {
-			return new SQLTimeoutException(failure.getMessage(), state, failure);
-		}
-		// Each product has its own states for a missing table, column or privilege
-		if (state.startsWith("42")
-				|| (this.vendor == PortableVendor.SQLSERVER && failure.getErrorCode() == SQL_SERVER_UNKNOWN_TABLE)) {
-			return new UnreachableFenceException(this.name, this.vendor, failure);
-		}
-		return failure;
-	}
-
-	/** Returns whether a statement has lost against a concurrent transaction. */
-	static boolean isConflict(SQLException failure) {
-		return CONFLICT.equals(failure.getSQLState()) || failure.getErrorCode() == ORACLE_CANNOT_SERIALIZE;
 	}
 
 	/** The primary key of a row. */

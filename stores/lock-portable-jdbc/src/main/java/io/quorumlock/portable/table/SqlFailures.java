@@ -32,6 +32,8 @@ final class SqlFailures {
 
 	private static final int ORACLE_LOGIN = 1017;
 
+	private static final int ORACLE_NO_QUOTA = 1950;
+
 	private static final int ORACLE_READ_ONLY = 16000;
 
 	private static final Set<Integer> SQL_SERVER_LOGIN = Set.of(18456);
@@ -87,12 +89,21 @@ final class SqlFailures {
 						|| isReadOnly(each) || isSqlServer(each, SQL_SERVER_UNAVAILABLE));
 	}
 
+	/** Returns whether the owner of the table may not use space in its tablespace. */
+	static boolean lacksQuota(SQLException failure) {
+		return any(failure, (each) -> isOracle(each, ORACLE_NO_QUOTA));
+	}
+
 	/** Explains a failure about which the caller knows nothing more. */
 	static LockStoreException explain(SQLException failure) {
 		if (any(failure, SqlFailures::isRefusedLogin)) {
 			return LockStoreException.refusal(
 					"the database has refused the login " + codes(failure) + "; correct the user name and the password",
 					failure);
+		}
+		if (lacksQuota(failure)) {
+			return LockStoreException.refusal("the owner of the table may not use space in its tablespace "
+					+ codes(failure) + "; run 'alter user <owner> quota 100M on <tablespace>'", failure);
 		}
 		if (isDisconnect(failure)) {
 			return LockStoreException.outage("there is no connection to the database " + codes(failure), failure);

@@ -69,6 +69,9 @@ final class TableCheck {
 			if (SqlFailures.mayPass(ex)) {
 				throw ex;
 			}
+			if (SqlFailures.lacksQuota(ex)) {
+				throw SqlFailures.explain(ex);
+			}
 			LockStoreException refusal = check.refusal("has refused a statement " + SqlFailures.codes(ex),
 					"Let the user select, insert, update and delete in it. If it has other column types", ex);
 			check.removeRowsAfter(refusal);

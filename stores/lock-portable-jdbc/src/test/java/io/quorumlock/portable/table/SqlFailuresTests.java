@@ -25,6 +25,7 @@ class SqlFailuresTests {
 			40XL1 | 30000 |           | true  | has reported an error
 			S0002 | 208   |           | false | has reported an error
 			42000 | 942   | ORA-00942 | false | has reported an error
+			42000 | 1950  | ORA-01950 | false | quota
 			HY000 | 1017  |           | false | has reported an error
 			28P01 | 0     |           | false | refused the login
 			72000 | 1017  | ORA-01017 | false | refused the login
@@ -35,7 +36,7 @@ class SqlFailuresTests {
 		assertThat(SqlFailures.mayPass(failure)).isEqualTo(mayPass);
 		LockStoreException explained = SqlFailures.explain(failure);
 		assertThat(explained).hasMessageContainingAll(reason, state).hasMessageNotContaining("p1anted");
-		assertThat(explained.isOutage()).isEqualTo(!reason.equals("refused the login"));
+		assertThat(explained.isOutage()).isEqualTo(!reason.matches("refused the login|quota"));
 	}
 
 	@ParameterizedTest
