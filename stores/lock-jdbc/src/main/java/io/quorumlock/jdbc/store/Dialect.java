@@ -75,18 +75,25 @@ public enum Dialect {
 	public static Dialect of(Connection connection) throws SQLException {
 		Optional<Dialect> dialect = find(connection);
 		if (dialect.isEmpty()) {
-			throw new UnsupportedDatabaseException(connection.getMetaData().getDatabaseProductName());
+			throw new UnsupportedDatabaseException(CockroachDetector.matches(connection) ? CockroachDetector.PRODUCT
+					: connection.getMetaData().getDatabaseProductName());
 		}
 		return dialect.get();
 	}
 
-	/** Returns the dialect of a database, if it has one. */
+	/**
+	 * Returns the dialect of a database, if it has one. CockroachDB has none, because it
+	 * lacks functions of PostgreSQL, and its {@code for share} takes no lock by default.
+	 */
 	public static Optional<Dialect> find(Connection connection) throws SQLException {
 		DatabaseMetaData database = connection.getMetaData();
 		// MySQL's driver gives its own name to a MariaDB
 		String product = database.getDatabaseProductVersion().contains(MARIADB.product) ? MARIADB.product
 				: database.getDatabaseProductName();
-		return Arrays.stream(values()).filter((dialect) -> dialect.product.equalsIgnoreCase(product)).findFirst();
+		return Arrays.stream(values())
+			.filter((dialect) -> dialect.product.equalsIgnoreCase(product))
+			.findFirst()
+			.filter((dialect) -> dialect != POSTGRESQL || !CockroachDetector.matches(connection));
 	}
 
 	/** Returns the name of the product, such as "PostgreSQL". */
