@@ -1,5 +1,7 @@
 package com.example.migrating;
 
+import java.time.Duration;
+
 import com.baomidou.lock.LockInfo;
 import com.baomidou.lock.LockTemplate;
 import com.baomidou.lock.annotation.Lock4j;
@@ -33,14 +35,15 @@ class FromLock4j {
 
 		LockTemplate lockTemplate;
 
-		void before(Order order) {
+		boolean before(Order order) {
 			// tag::lock4j-code-before[]
 			LockInfo lock = this.lockTemplate.lock("orders:" + order.id());
 			if (lock == null) {
-				throw new IllegalStateException("The order is busy");
+				return false;
 			}
 			try {
 				this.payments.insert(order);
+				return true;
 			}
 			finally {
 				this.lockTemplate.releaseLock(lock);
@@ -48,9 +51,10 @@ class FromLock4j {
 			// end::lock4j-code-before[]
 		}
 
-		void after(Order order) {
+		boolean after(Order order) {
 			// tag::lock4j-code-after[]
-			this.locks.run(LeaseRequest.of("orders", order.id()), () -> this.payments.insert(order));
+			LeaseRequest request = LeaseRequest.of("orders", order.id()).withWaitTime(Duration.ofSeconds(3));
+			return this.locks.tryRun(request, () -> this.payments.insert(order));
 			// end::lock4j-code-after[]
 		}
 

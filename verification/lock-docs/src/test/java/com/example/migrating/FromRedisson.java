@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import com.example.shop.Order;
+import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockName;
 import org.redisson.api.RLock;
@@ -44,6 +45,21 @@ class FromRedisson {
 			return true;
 		}
 
+		boolean submitUntilDone(Order order) throws InterruptedException {
+			RLock lock = this.redisson.getLock("submit:" + order.id());
+			if (!lock.tryLock(0, 10, TimeUnit.MINUTES)) {
+				return false;
+			}
+			try {
+				this.payments.insert(order);
+				return true;
+			}
+			catch (RuntimeException ex) {
+				lock.unlock();
+				throw ex;
+			}
+		}
+
 		boolean transfer(long from, long to, Runnable transfer) {
 			RLock lock = this.redisson.getMultiLock(this.redisson.getLock("accounts:" + from),
 					this.redisson.getLock("accounts:" + to));
@@ -75,6 +91,15 @@ class FromRedisson {
 			LeaseRequest guard = LeaseRequest.of("submit", order.id()).withMinHold(Duration.ofMinutes(10));
 			return this.locks.tryRun(guard, () -> this.payments.insert(order));
 			// end::guard-after[]
+		}
+
+		boolean submitUntilDone(Order order) {
+			// tag::guard-until-done-after[]
+			return this.locks.tryRun(LeaseRequest.of("submit", order.id()), () -> {
+				this.payments.insert(order);
+				Lease.current().extend(null, Duration.ofMinutes(10));
+			});
+			// end::guard-until-done-after[]
 		}
 
 		boolean transfer(long from, long to, Runnable transfer) {

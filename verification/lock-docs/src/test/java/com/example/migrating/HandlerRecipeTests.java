@@ -1,13 +1,16 @@
 package com.example.migrating;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.Callable;
 
 import io.quorumlock.LeaseLostException;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.template.LockTemplate;
+import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +50,20 @@ class HandlerRecipeTests extends RecipeSupport {
 			.contains("Check the result");
 	}
 
+	@Test
+	void unavailableStoreShowsNoAddress() {
+		try (RedisServer server = RedisServer.start()) {
+			server.letVote();
+			Orders orders = start("shop", List.of("lock.nodes=" + server.uri()), Orders.class).getBean(Orders.class);
+			server.kill();
+			String address = ":" + server.port();
+			assertThat(post(new Before(), () -> orders.after(1, () -> DONE))).asString().contains("500", address);
+			assertThat(post(new After(), () -> orders.after(1, () -> DONE))).asString()
+				.startsWith("503")
+				.doesNotContain(address);
+		}
+	}
+
 	private static Object post(Object advice, Callable<?> work) {
 		return outcome(() -> {
 			MockHttpServletResponse response = MockMvcBuilders.standaloneSetup(new Endpoint(work))
@@ -79,7 +96,7 @@ class HandlerRecipeTests extends RecipeSupport {
 
 		@ExceptionHandler
 		ProblemDetail any(Exception ex) {
-			return ProblemDetail.forStatus(HttpStatus.INTERNAL_SERVER_ERROR);
+			return ProblemDetail.forStatusAndDetail(HttpStatus.INTERNAL_SERVER_ERROR, ex.getMessage());
 		}
 
 	}
@@ -91,6 +108,11 @@ class HandlerRecipeTests extends RecipeSupport {
 		@ExceptionHandler
 		ProblemDetail taken(LockNotAcquiredException ex) {
 			return ProblemDetail.forStatusAndDetail(HttpStatus.CONFLICT, "Try again later");
+		}
+
+		@ExceptionHandler
+		ProblemDetail unavailable(QuorumUnavailableException ex) {
+			return ProblemDetail.forStatusAndDetail(HttpStatus.SERVICE_UNAVAILABLE, "Try again later");
 		}
 
 		@ExceptionHandler

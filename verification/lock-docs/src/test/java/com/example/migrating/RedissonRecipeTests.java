@@ -2,11 +2,16 @@ package com.example.migrating;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 import com.example.shop.Order;
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
 import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.spring.actuate.LocksEndpoint;
 import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.Test;
+import org.redisson.api.RLock;
 
 import org.springframework.context.ApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
@@ -49,6 +54,46 @@ class RedissonRecipeTests extends RecipeSupport {
 			assertThat(outcome(() -> before(shop, failing).submit(ORDER))).isEqualTo(expected);
 			assertThat(outcome(() -> after(shop, failing).submit(ORDER))).isEqualTo(expected);
 		}
+	}
+
+	@Test
+	void guardCanBeFreedOnFailureAndKeptOnSuccess() {
+		ApplicationContext one = start("shop");
+		ApplicationContext other = start("shop");
+		Runnable failing = () -> {
+			throw new IllegalStateException();
+		};
+		assertThat(outcome(() -> after(one, failing).submitUntilDone(ORDER)))
+			.isEqualTo(outcome(() -> before(one, failing).submitUntilDone(ORDER)))
+			.isEqualTo("IllegalStateException");
+		List<ApplicationContext> calls = List.of(other, other, one);
+		List<Object> original = calls.stream()
+			.map((shop) -> outcome(() -> before(shop).submitUntilDone(ORDER)))
+			.toList();
+		assertThat(calls.stream().map((shop) -> outcome(() -> after(shop).submitUntilDone(ORDER)))).isEqualTo(original)
+			.containsExactly(true, false, false);
+	}
+
+	@Test
+	void stateOfALockCanBeSeenAndItsReleaseForced() throws Exception {
+		ApplicationContext shop = start("shop", List.of("management.endpoints.web.exposure.include=locks"));
+		RLock lock = redisson(shop).getLock("orders:1");
+		List<Object> original = new ArrayList<>(List.of(lock.isHeldByCurrentThread(), lock.isLocked()));
+		lock.lock();
+		original.addAll(List.of(lock.isHeldByCurrentThread(), outcome(lock::isLocked), outcome(lock::forceUnlock),
+				lock.isHeldByCurrentThread()));
+
+		LocksEndpoint endpoint = shop.getBean(LocksEndpoint.class);
+		LeaseRequest request = LeaseRequest.of("orders", "1");
+		Callable<Boolean> isLocked = () -> !locks(shop).tryRun(request, RedissonRecipeTests::nothing);
+		List<Object> translated = new ArrayList<>(List.of(Lease.current().isHeld(), isLocked.call()));
+		assertThat(outcome(() -> locks(shop).execute(request, (lease) -> {
+			translated.addAll(List.of(Lease.current().isHeld(), outcome(isLocked)));
+			translated
+				.add(endpoint.forceRelease("orders", "1", null, lease.fencingToken().value()).result().equals("DONE"));
+			return translated.add(Lease.current().isHeld());
+		}))).isEqualTo(LOST);
+		assertThat(translated).isEqualTo(original).containsExactly(false, false, true, true, true, false);
 	}
 
 	@Test
