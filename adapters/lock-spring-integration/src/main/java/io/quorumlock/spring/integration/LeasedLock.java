@@ -80,7 +80,22 @@ final class LeasedLock implements DistributedLock {
 	@Override
 	public boolean tryLock() {
 		LeaseRequest request = LeaseRequest.of(this.name);
-		return this.local.tryLock() && enter(request, AcquireStrategy.uninterruptible(() -> attempt(request)));
+		if (!this.local.tryLock()) {
+			return false;
+		}
+		boolean isNested = this.lease != null;
+		try {
+			return enter(request, AcquireStrategy.uninterruptible(() -> attempt(request)));
+		}
+		catch (ConcurrentModificationException ex) {
+			// A former holder gets 'false', as from Spring's own registries. The forms
+			// with
+			// a time throw instead, because a loop that repeats them would never end.
+			if (isNested) {
+				return false;
+			}
+			throw ex;
+		}
 	}
 
 	@Override

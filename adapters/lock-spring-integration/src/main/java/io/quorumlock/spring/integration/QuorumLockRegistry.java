@@ -35,9 +35,10 @@ import org.springframework.util.Assert;
  * {@code LockTemplate} for such code.
  * <p>
  * If the lease of a lock was lost, unlocking it or locking it again throws a
- * {@link java.util.ConcurrentModificationException}. If a thread ends without unlocking,
- * the registry releases its lock within about ten seconds and logs a warning.
- * Thread-safe.
+ * {@link java.util.ConcurrentModificationException}. Only {@code tryLock()} without a
+ * time returns {@code false} instead, until the thread has unlocked the lock. If a thread
+ * ends without unlocking, the registry releases its lock within about ten seconds and
+ * logs a warning. Thread-safe.
  */
 public final class QuorumLockRegistry
 		implements ExpirableLockRegistry<DistributedLock>, RenewableLockRegistry<DistributedLock>, DisposableBean {

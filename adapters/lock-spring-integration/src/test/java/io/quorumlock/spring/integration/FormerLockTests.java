@@ -148,10 +148,12 @@ class FormerLockTests {
 	}
 
 	@Test
-	void nestedLockThrowsIfAnOldInstanceHasTakenOver() throws InterruptedException {
+	void nestedLockFailsIfAnOldInstanceHasTakenOver() throws InterruptedException {
 		given(tryFormer()).willReturn(true, false);
 		this.lock.lock();
-		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::tryLock);
+		assertThat(this.lock.tryLock()).isFalse();
+		assertThatExceptionOfType(ConcurrentModificationException.class)
+			.isThrownBy(() -> this.lock.tryLock(1, TimeUnit.SECONDS));
 		this.lock.unlock();
 		then(this.lease).should().close();
 	}

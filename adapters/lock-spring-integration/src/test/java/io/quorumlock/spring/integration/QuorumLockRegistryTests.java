@@ -267,7 +267,7 @@ class QuorumLockRegistryTests {
 		this.lock.lock();
 		lose();
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::lock);
-		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::tryLock);
+		assertThat(this.lock.tryLock()).isFalse();
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(() -> tryLockForASecond());
 		then(this.manager).should().acquire(any());
 		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::unlock);
