@@ -12,6 +12,7 @@ s/boot\.(webmvc\.autoconfigure|tomcat\.autoconfigure\.servlet)/boot.autoconfigur
 s/boot\.micrometer\.(metrics|observation)\.autoconfigure/boot.actuate.autoconfigure.\1/
 s/boot\.(jdbc|jackson|transaction|flyway|liquibase|http)(\.converter)?\.autoconfigure/boot.autoconfigure.\1/
 s/boot\.(kafka|jms)\.autoconfigure/boot.autoconfigure.\1/
+s/boot\.validation\.autoconfigure/boot.autoconfigure.validation/
 s/boot\.rabbitmq\.autoconfigure/boot.autoconfigure.amqp/
 s/boot\.activemq\.autoconfigure/boot.autoconfigure.jms.activemq/
 s/jdbc\.DataSourceInitializationAuto/sql.init.SqlInitializationAuto/

@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Thrown if the {@link DistributedLock#key()} expression gives no usable key for a call.
  * For example, the key is {@code null} or blank, is too long, or has no
- * {@code toString()} of its own. No lock was acquired, and the method did not run.
+ * {@code toString()} of its own. No lock was acquired, and the method did not run. On a
+ * {@code @Validated} bean, a violation of the method's constraints takes precedence.
  * <p>
  * These keys are refused:
  * <ul>
@@ -15,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * <li>The string of the key contains the address of an object, as that of a record with a
  * {@code byte[]} does. Equal data would then take different locks. If the declared type
  * already reveals this problem, the application fails to start.
- * <li>The call has more than 100 keys.
+ * <li>The call has an empty collection of keys, or more than 100 keys.
  * <li>A key has more than 1,000 characters. Use an id instead, or pass the long string as
  * a {@code byte[]}, which the library hashes: {@code #text.getBytes('UTF-8')}.
  * </ul>

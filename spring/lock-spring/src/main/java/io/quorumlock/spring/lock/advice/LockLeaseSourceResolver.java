@@ -11,6 +11,7 @@ import io.quorumlock.LockName;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.lock.key.CallKeys;
+import io.quorumlock.spring.method.call.ArgumentValidation;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
 import io.quorumlock.spring.method.call.MethodCall;
@@ -84,7 +85,7 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 			return observed(definition, () -> keys(definition, call), this.observed.get());
 		}
 		MethodJob job = definition.job();
-		CallKeys keys = keys(definition, call);
+		CallKeys keys = keysOrViolation(definition, call);
 		LeaseRequest request = definition.request(keys.lock());
 		LockLeaseSource locked = new LockLeaseSource(this.locks.get(), request, keys.legacyKeys(), definition, null);
 		boolean isFromCode = this.jobs.isInTaskFromCode();
@@ -125,6 +126,20 @@ public final class LockLeaseSourceResolver implements LeaseSourceResolver<LockDe
 	/** Returns the {@linkplain CallLeaseSource#origin() origin} of all sources. */
 	Object origin() {
 		return this.locks.get();
+	}
+
+	/**
+	 * Returns the keys of a call. If its arguments give none, a violation of their
+	 * constraints takes precedence, as the caller would get that without the lock.
+	 */
+	private CallKeys keysOrViolation(LockDefinition definition, MethodCall call) {
+		try {
+			return keys(definition, call);
+		}
+		catch (RuntimeException ex) {
+			ArgumentValidation.run(call);
+			throw ex;
+		}
 	}
 
 	private CallKeys keys(LockDefinition definition, MethodCall call) {

@@ -1,7 +1,5 @@
 package io.quorumlock.spring.method.call;
 
-import java.lang.reflect.AccessibleObject;
-import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.stream.Stream;
 
@@ -61,9 +59,9 @@ final class CachedValueLookup {
 	/** Returns the cached value for a call, or {@link #MISS}. */
 	@Nullable Object find(MethodInvocation invocation) throws Throwable {
 		try {
-			return this.advice.invoke(new Lookup(invocation));
+			return this.advice.invoke(new DryInvocation(invocation));
 		}
-		catch (NotCachedException ex) {
+		catch (DryInvocation.ProceededException ex) {
 			return MISS;
 		}
 	}
@@ -73,49 +71,6 @@ final class CachedValueLookup {
 				? source.getCacheOperations(call.method(), call.targetClass()) : null;
 		return operations != null && !operations.isEmpty()
 				&& operations.stream().allMatch(CacheableOperation.class::isInstance);
-	}
-
-	/**
-	 * An invocation that only looks into the cache. The cache advice proceeds on a miss,
-	 * and then gets an exception instead of a result.
-	 */
-	private record Lookup(MethodInvocation invocation) implements MethodInvocation {
-
-		@Override
-		public Object proceed() throws NotCachedException {
-			throw new NotCachedException();
-		}
-
-		@Override
-		public Method getMethod() {
-			return this.invocation.getMethod();
-		}
-
-		@Override
-		public @Nullable Object[] getArguments() {
-			return this.invocation.getArguments();
-		}
-
-		@Override
-		public @Nullable Object getThis() {
-			return this.invocation.getThis();
-		}
-
-		@Override
-		public AccessibleObject getStaticPart() {
-			return this.invocation.getStaticPart();
-		}
-
-	}
-
-	private static final class NotCachedException extends Exception {
-
-		private static final long serialVersionUID = 1L;
-
-		NotCachedException() {
-			super(null, null, false, false);
-		}
-
 	}
 
 }
