@@ -62,7 +62,12 @@ final class StartupChecks
 		AnnotatedBeans annotated = this.scanner.scan();
 		new ShutdownOrder(this.beans).register(annotated.names());
 		LateRoles late = new LateRoles(this.scanner.inspection(LeaderInspection.class), this.beans);
-		this.scanner.createdClasses().listen(late::add);
+		UnprotectedWorkCheck unprotected = new UnprotectedWorkCheck(this.beans, annotated);
+		unprotected.checkDefinitions();
+		this.scanner.createdClasses().listen((type) -> {
+			unprotected.check(type);
+			late.add(type);
+		});
 		Quartz.jobClasses(this.beans).forEach(late::add);
 		containers().inspectBindings(annotated);
 		List<LeasedMethod> methods = annotated.methods();

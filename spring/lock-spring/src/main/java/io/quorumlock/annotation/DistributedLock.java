@@ -87,7 +87,8 @@ import org.springframework.core.annotation.AliasFor;
  * <p>
  * The proxy can be a JDK proxy or a class-based one. You can annotate methods of the
  * bean's class, of a superclass or of an interface, including generic methods. You can
- * also compose annotations of your own with {@code @AliasFor}.
+ * also compose annotations of your own with {@code @AliasFor}. They need
+ * {@code @Retention(RUNTIME)}, or the library cannot see them.
  * <p>
  * The application fails to start in these cases:
  * <ul>
@@ -109,9 +110,19 @@ import org.springframework.core.annotation.AliasFor;
  * A single report lists all mistakes, each with its place and its remedy.
  * <p>
  * Reactive types other than {@code Mono} and {@code Flux} work if Spring's
- * {@code ReactiveAdapterRegistry} knows them and Reactor is on the class path. If a
- * method returns a {@code Stream} or Kotlin's {@code Sequence}, its steps run without the
- * lock, and the library logs a warning.
+ * {@code ReactiveAdapterRegistry} knows them and Reactor is on the class path.
+ * <p>
+ * In these cases, work runs without the lock, and the library logs a warning:
+ * <ul>
+ * <li>The method returns its work instead of doing it. Examples are a {@code Stream}, a
+ * {@code Callable}, the asynchronous results of Spring MVC, and a {@code Mono} or a
+ * future inside a {@code ResponseEntity}.
+ * <li>The method has several lock annotations, of which only one applies.
+ * <li>A composed annotation stands on a class.
+ * <li>The method is package-private, and the bean inherits it from another package.
+ * <li>The method is called as a fallback, or as the init or destroy method of its bean.
+ * <li>The method is {@code void}, and AspectJ has woven {@code @Async} into it.
+ * </ul>
  *
  * <h2>Forms of keys</h2>
  * <ul>

@@ -18,6 +18,7 @@ import io.quorumlock.log.WarnOnce;
 import io.quorumlock.spring.method.AnnotatedMethods;
 import io.quorumlock.spring.method.BeanFactoryMethodCheck;
 import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyInterceptionCheck;
@@ -136,6 +137,7 @@ public final class LeaderInspection extends MethodInspection<LeaderDefinition> {
 		if (BeanFactoryMethodCheck.createsFunction(method) || BeanFactoryMethodCheck.runsAtStartup(type, method)) {
 			this.warnings.add(onBeanMethod(type, method).toString());
 		}
+		this.warnings.addAll(definition.style().warnings(new LeasedMethod(LeaderOnly.class, type, method)));
 		if (!this.leaderElection.getAsBoolean()) {
 			mistakes.accept(InvalidAnnotation.of(type, method, "there is no LeaderElection bean",
 					InvalidAnnotation.ADD_STORE + ", define a LeaderElection bean, or set lock.enabled=false to run "

@@ -1,7 +1,9 @@
 package io.quorumlock.spring.leader;
 
+import java.lang.annotation.Annotation;
 import java.util.function.Supplier;
 
+import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.method.call.CallLeaseSource;
 import io.quorumlock.spring.method.call.LeaseSourceResolver;
@@ -34,6 +36,11 @@ public record LeaderWorkSourceResolver(Supplier<LeaderElection> election, Suppli
 				this.jobs, this.callers);
 		MethodJob job = definition.job();
 		return (job != null) ? job.source(call, work, (waitTime) -> work) : work;
+	}
+
+	@Override
+	public Class<? extends Annotation> annotationType() {
+		return LeaderOnly.class;
 	}
 
 }

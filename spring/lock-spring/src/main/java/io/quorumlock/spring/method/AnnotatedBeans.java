@@ -32,10 +32,11 @@ public final class AnnotatedBeans {
 
 	private static final Logger logger = Loggers.get(AnnotatedBeans.class);
 
-	private static final List<Class<? extends Annotation>> ANNOTATIONS = List.of(DistributedLock.class,
-			LeaderOnly.class);
+	static final List<Class<? extends Annotation>> ANNOTATIONS = List.of(DistributedLock.class, LeaderOnly.class);
 
 	private final Map<String, List<LeasedMethod>> methods = new LinkedHashMap<>();
+
+	private final Set<Class<?>> types = new LinkedHashSet<>();
 
 	/** Spring's complaint about the first annotation type that is wrongly declared. */
 	private @Nullable AnnotationConfigurationException malformed;
@@ -81,6 +82,9 @@ public final class AnnotatedBeans {
 	}
 
 	private void add(String bean, Class<?> type) {
+		if (AnnotatedTypes.mayBeAnnotated(type)) {
+			this.types.add(type);
+		}
 		for (Class<? extends Annotation> annotation : ANNOTATIONS) {
 			try {
 				for (Method method : AnnotatedMethods.of(type, annotation)) {
@@ -109,6 +113,14 @@ public final class AnnotatedBeans {
 	/** Returns the names of the beans that have annotated methods. */
 	public Set<String> names() {
 		return Collections.unmodifiableSet(this.methods.keySet());
+	}
+
+	/**
+	 * Returns the classes that may have an annotation, even one that applies to no
+	 * method.
+	 */
+	public Set<Class<?>> types() {
+		return Collections.unmodifiableSet(this.types);
 	}
 
 	/** Returns the annotated methods of one bean. */

@@ -5,6 +5,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Proxy;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 
 import org.springframework.aop.support.AopUtils;
@@ -39,6 +40,14 @@ public final class AnnotatedMethods {
 			}, (method) -> !method.isBridge() && !method.isSynthetic() && method.getDeclaringClass() != Object.class);
 		}
 		return methods;
+	}
+
+	/** Returns the methods of a class that ask for a lock or a role. */
+	public static List<LeasedMethod> of(Class<?> type) {
+		return AnnotatedBeans.ANNOTATIONS.stream()
+			.flatMap((annotation) -> of(type, annotation).stream()
+				.map((method) -> new LeasedMethod(annotation, type, method)))
+			.toList();
 	}
 
 	private static Method mostSpecific(Method method, Class<?> type) {

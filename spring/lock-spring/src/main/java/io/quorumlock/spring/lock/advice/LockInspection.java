@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.BaseStream;
 
 import io.quorumlock.LockAccess;
 import io.quorumlock.LockPolicyException;
@@ -18,9 +17,11 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.OnContention;
 import io.quorumlock.annotation.OnUnavailable;
 import io.quorumlock.log.Loggers;
+import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.engine.LockPolicy;
 import io.quorumlock.spring.method.BeanFactoryMethodCheck;
 import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.method.ListenerKind;
 import io.quorumlock.spring.method.MethodInspection;
 import io.quorumlock.spring.method.ProxyInterceptionCheck;
@@ -39,6 +40,8 @@ import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 public final class LockInspection extends MethodInspection<LockDefinition> {
 
 	private static final Logger logger = Loggers.get(LockInspection.class);
+
+	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	private final Manager manager;
 
@@ -161,13 +164,8 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		if (definition.job() != null && this.coordinatesJobs && definition.suitsJob() && !definition.name().isEmpty()) {
 			definition.job().register(definition.jobLock(), new BeanMethod(bean, method));
 		}
-		if (BaseStream.class.isAssignableFrom(method.getReturnType())
-				|| method.getReturnType().getName().equals("kotlin.sequences.Sequence")) {
-			logger.atWarn()
-				.addKeyValue("bean", bean)
-				.log("Bean '{}': {} returns a {}, which is evaluated only after the lock has been released. "
-						+ "Collect the elements inside the method, and return a List", bean,
-						InvalidAnnotation.describe(type, method), method.getReturnType().getSimpleName());
+		for (String warning : definition.style().warnings(new LeasedMethod(DistributedLock.class, type, method))) {
+			this.warnOnce.about(warning).addKeyValue("bean", bean).log("Bean '{}': {}", bean, warning);
 		}
 		if (BeanFactoryMethodCheck.createsFunction(method)) {
 			logger.atWarn()

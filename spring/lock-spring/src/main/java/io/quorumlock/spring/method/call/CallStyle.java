@@ -1,8 +1,11 @@
 package io.quorumlock.spring.method.call;
 
 import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
 
 import io.quorumlock.annotation.OnLeaseLost;
+import io.quorumlock.spring.method.LeasedMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +50,16 @@ public record CallStyle(ReturnStyle returnStyle, Class<?> returnType, OnLeaseLos
 			return this.fallback.call(call, refusal);
 		}
 		throw refusal;
+	}
+
+	/** Returns the warnings of a result or a fallback that the lease does not cover. */
+	public List<String> warnings(LeasedMethod leased) {
+		List<String> warnings = new ArrayList<>();
+		ReturnedWorkCheck.warning(leased).ifPresent(warnings::add);
+		if (this.fallback != null) {
+			warnings.addAll(this.fallback.unappliedAnnotations(leased));
+		}
+		return warnings;
 	}
 
 	boolean isStage() {

@@ -8,7 +8,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Consumer;
 
+import io.quorumlock.annotation.DistributedLock;
+import io.quorumlock.annotation.LeaderOnly;
+import io.quorumlock.spring.method.AnnotationLookup;
 import io.quorumlock.spring.method.InvalidAnnotation;
+import io.quorumlock.spring.method.LeasedMethod;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
@@ -16,6 +20,7 @@ import org.springframework.aop.support.AopUtils;
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.ReactiveAdapter;
 import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -92,6 +97,27 @@ public final class Fallback {
 	private static List<Class<?>> parameters(Method method) {
 		return List.of(method.getParameterTypes())
 			.subList(0, method.getParameterCount() - (KotlinDetector.isSuspendingFunction(method) ? 1 : 0));
+	}
+
+	/**
+	 * Returns a warning for each annotation of the fallback, which is called without the
+	 * proxy. The fallback of a lock still runs under the role of the locked method.
+	 */
+	List<String> unappliedAnnotations(LeasedMethod leased) {
+		LeaderOnly held = (leased.annotationType() == DistributedLock.class)
+				? AnnotationLookup.find(LeaderOnly.class, leased.type(), leased.method()) : null;
+		List<String> warnings = new ArrayList<>();
+		for (Variant variant : this.variants) {
+			LeaderOnly needed = AnnotatedElementUtils.findMergedAnnotation(variant.method(), LeaderOnly.class);
+			boolean hasLock = AnnotatedElementUtils.hasAnnotation(variant.method(), DistributedLock.class);
+			if (hasLock || (needed != null && (held == null || !held.role().equals(needed.role())))) {
+				warnings.add(InvalidAnnotation.describe(leased.type(), variant.method()) + " is called without the "
+						+ "proxy when it serves as a fallback, so its " + (hasLock ? "@DistributedLock" : "@LeaderOnly")
+						+ " then has no effect. Move the annotated work to a method of another bean, and call that "
+						+ "method from the fallback");
+			}
+		}
+		return warnings;
 	}
 
 	/** Calls the most specific overload that accepts the refusal, or else throws it. */

@@ -1,5 +1,8 @@
 package io.quorumlock.spring.method.call;
 
+import java.lang.annotation.Annotation;
+
+import io.quorumlock.annotation.DistributedLock;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,11 @@ public interface LeaseSourceResolver<D> {
 	 * annotation.
 	 */
 	@Nullable CallLeaseSource source(D definition, MethodCall call);
+
+	/** Returns the annotation whose calls this resolver serves. */
+	default Class<? extends Annotation> annotationType() {
+		return DistributedLock.class;
+	}
 
 	/**
 	 * Returns whether a {@code @Cacheable} method returns a cached value without a lease.

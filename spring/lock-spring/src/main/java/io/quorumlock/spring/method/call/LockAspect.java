@@ -11,6 +11,7 @@ import io.quorumlock.spring.method.AnnotatedMethodPointcut;
 import io.quorumlock.spring.method.AnnotationReader;
 import io.quorumlock.spring.method.InvalidAnnotation;
 import io.quorumlock.spring.method.InvalidAnnotationException;
+import io.quorumlock.spring.method.LeasedMethod;
 import io.quorumlock.spring.observation.call.CallObservations;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -104,7 +105,12 @@ public final class LockAspect<D> implements MethodInterceptor {
 		if (source.style().returnStyle() == ReturnStyle.PUBLISHER) {
 			return new PublisherCall(this.transaction.get(), this.observations.get(), source, call).run();
 		}
-		return BlockingCall.run(this.transaction.get(), this.observations.get(), source, call);
+		Object result = BlockingCall.run(this.transaction.get(), this.observations.get(), source, call);
+		ReturnedWorkCheck results = method.results();
+		if (results != null) {
+			results.check(result);
+		}
+		return result;
 	}
 
 	private AdvisedMethod<D> advisedMethod(MethodCall call) {
@@ -116,9 +122,10 @@ public final class LockAspect<D> implements MethodInterceptor {
 	private AdvisedMethod<D> inspect(MethodCall call) {
 		// The supplier outlives the call, so it must not refer to the call's arguments
 		Class<?> type = call.targetClass();
-		Method method = call.method();
+		Method method = AopUtils.getMostSpecificMethod(call.method(), type);
 		return new AdvisedMethod<>(this.sources.asksCacheFirst() ? CachedValueLookup.of(call) : null,
-				SingletonSupplier.of(() -> read(type, AopUtils.getMostSpecificMethod(method, type))));
+				SingletonSupplier.of(() -> read(type, method)),
+				ReturnedWorkCheck.ofResults(new LeasedMethod(this.sources.annotationType(), type, method)));
 	}
 
 	/**
@@ -140,8 +147,10 @@ public final class LockAspect<D> implements MethodInterceptor {
 	 *
 	 * @param cache the cache to ask first, or {@code null} if there is none
 	 * @param definition reads the annotation when a call first needs a lease
+	 * @param results the check of the results, or {@code null} if they need none
 	 */
-	private record AdvisedMethod<D>(@Nullable CachedValueLookup cache, Supplier<D> definition) {
+	private record AdvisedMethod<D>(@Nullable CachedValueLookup cache, Supplier<D> definition,
+			@Nullable ReturnedWorkCheck results) {
 	}
 
 }
