@@ -2,12 +2,13 @@ package com.example.advice;
 
 import java.util.concurrent.CompletableFuture;
 
+import com.example.advice.WovenAsyncTests.Mailer;
 import io.quorumlock.annotation.DistributedLock;
 
 import org.springframework.scheduling.annotation.Async;
 
 /** The class that {@link WovenAsyncTests} weaves. */
-public class WovenMailer implements WovenAsyncTests.Mailer {
+public class WovenMailer implements Mailer {
 
 	@Override
 	@Async

@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockManager;
+import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -153,7 +154,7 @@ class FormerLockTests {
 		this.lock.lock();
 		assertThat(this.lock.tryLock()).isFalse();
 		assertThatExceptionOfType(ConcurrentModificationException.class)
-			.isThrownBy(() -> this.lock.tryLock(1, TimeUnit.SECONDS));
+			.isThrownBy(() -> this.lock.tryLock(TestTimeouts.MILLIS, TimeUnit.MILLISECONDS));
 		this.lock.unlock();
 		then(this.lease).should().close();
 	}
