@@ -26,7 +26,7 @@ class NeighboursTests {
 		assertThat(without).containsEntry("cacheManager", "org.springframework.cache.caffeine.CaffeineCacheManager")
 			.containsKeys("customers", "dataSource", "healthEndpoint");
 		Map<String, String> with = beans((entry) -> true);
-		assertThat(with).containsKey("quorumLockManager").containsAllEntriesOf(without);
+		assertThat(with).containsKey("io.quorumlock.quorumLockManager").containsAllEntriesOf(without);
 		with.keySet().removeAll(without.keySet());
 		// Lettuce brings Reactor, for which Actuator has one more registry
 		assertThat(with).allSatisfy((name, type) -> assertThat(name + type)

@@ -90,7 +90,7 @@ class AnnotatedMethodConfiguration {
 		ModuleAccess.install();
 	}
 
-	@Bean
+	@Bean("io.quorumlock.distributedLockAdvisor")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static LeasedMethodAdvisor distributedLockAdvisor(ObjectProvider<LockManager> locks,
 			ObjectProvider<AmbientTransaction> transaction, ObjectProvider<CallObservations> observations,
@@ -104,7 +104,7 @@ class AnnotatedMethodConfiguration {
 	}
 
 	// Lock4j has a bean named "lockTemplate"
-	@Bean
+	@Bean("io.quorumlock.quorumLockTemplate")
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	static LockTemplate quorumLockTemplate(LockSettings lockSettings, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
@@ -132,7 +132,7 @@ class AnnotatedMethodConfiguration {
 	}
 
 	// This advice runs inside the lock's advice, to see the method's own lock
-	@Bean
+	@Bean("io.quorumlock.lockLateCacheWritesAdvisor")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	@ConditionalOnClass(name = RedisCacheWriters.CONFIGURER)
 	@ConditionalOnBean(name = CacheManagementConfigUtils.CACHE_ADVISOR_BEAN_NAME, search = SearchStrategy.CURRENT)
@@ -144,7 +144,7 @@ class AnnotatedMethodConfiguration {
 
 	// This advice runs just before the lock's advice, so that followers do not compete
 	// for the lock.
-	@Bean
+	@Bean("io.quorumlock.leaderOnlyAdvisor")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static LeasedMethodAdvisor leaderOnlyAdvisor(ObjectProvider<LeaderElection> election,
 			ObjectProvider<SkipListener> skips, ObjectProvider<AmbientTransaction> transaction,
@@ -161,7 +161,7 @@ class AnnotatedMethodConfiguration {
 				aspect(leaderReader(environment, jobs), sources, transaction, observations));
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockCallObservations")
 	@ConditionalOnMissingBean
 	CallObservations lockCallObservations(ObjectProvider<ObservationRegistry> registry,
 			ObjectProvider<LockObservationConvention> convention, TimeSource time) {
@@ -169,7 +169,7 @@ class AnnotatedMethodConfiguration {
 				time);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockGrantedRuns")
 	RunOnGrantListener lockGrantedRuns(ObjectProvider<LeaderElection> election,
 			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<JobCoordinator> coordinator,
 			ConfigurableListableBeanFactory beanFactory, TimeSource time) {
@@ -177,13 +177,13 @@ class AnnotatedMethodConfiguration {
 				JobConfiguration.support(beanFactory, coordinator::getObject), beanFactory, time);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockTimeSource")
 	@ConditionalOnMissingBean
 	TimeSource lockTimeSource(Environment environment) {
 		return new SystemTimeSource(BootVersion.hasVirtualThreads(environment));
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockEarlyBeans")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static EarlyBeanDetector lockEarlyBeans() {
 		return new EarlyBeanDetector();
@@ -196,7 +196,7 @@ class AnnotatedMethodConfiguration {
 		return new StartupChecks(lockAnnotatedMethodScanner, properties, context);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockAnnotatedMethodScanner")
 	AnnotatedMethodScanner lockAnnotatedMethodScanner(ObjectProvider<LockSettings> settings,
 			JobCoordinator lockScheduledRuns, EarlyBeanDetector lockEarlyBeans, Environment environment,
 			ConfigurableListableBeanFactory beanFactory) {
@@ -221,8 +221,8 @@ class AnnotatedMethodConfiguration {
 
 					@Override
 					public boolean fencesTransactions() {
-						return beanFactory.containsBean("lockTransactionFence")
-								|| beanFactory.containsBean("lockMongoTransactionFence");
+						return beanFactory.containsBean("io.quorumlock.lockTransactionFence")
+								|| beanFactory.containsBean("io.quorumlock.lockMongoTransactionFence");
 					}
 
 					@Override

@@ -19,7 +19,7 @@ import org.springframework.context.annotation.Configuration;
 @Configuration(proxyBeanMethods = false)
 class BrokerConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.lockEndpointRegistrations")
 	EndpointRegistrations lockEndpointRegistrations(RoleContainers containers,
 			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<JobCoordinator> coordinator,
 			ConfigurableApplicationContext context) {

@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.fencing.FencedRedis;
 import io.quorumlock.spring.fencing.FencingTokenExchangeFilter;
@@ -16,6 +17,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.data.redis.core.StringRedisTemplate;
 import org.springframework.http.client.ClientHttpRequestInterceptor;
@@ -28,6 +30,7 @@ import org.springframework.web.reactive.function.client.ExchangeFilterFunction;
  */
 @AutoConfiguration(after = LockAutoConfiguration.class, afterName = { BootVersion.REDIS_3, BootVersion.REDIS_4 })
 @Lazy
+@Import(FormerBeanNames.class)
 public final class FencingAutoConfiguration {
 
 	/** Sends fencing tokens with the requests of blocking HTTP clients. */
@@ -35,7 +38,7 @@ public final class FencingAutoConfiguration {
 	@ConditionalOnClass(ClientHttpRequestInterceptor.class)
 	static class FencedRequestConfiguration {
 
-		@Bean
+		@Bean("io.quorumlock.fencingTokenInterceptor")
 		@ConditionalOnMissingBean
 		FencingTokenInterceptor fencingTokenInterceptor(ObjectProvider<QuorumLockManager> manager) {
 			return new FencingTokenInterceptor((lock) -> manager.getObject().engine().settings().fullNames(lock));
@@ -48,7 +51,7 @@ public final class FencingAutoConfiguration {
 	@ConditionalOnClass(ExchangeFilterFunction.class)
 	static class FencedExchangeConfiguration {
 
-		@Bean
+		@Bean("io.quorumlock.fencingTokenExchangeFilter")
 		@ConditionalOnMissingBean
 		FencingTokenExchangeFilter fencingTokenExchangeFilter(FencingTokenInterceptor tokens) {
 			return new FencingTokenExchangeFilter(tokens);
@@ -61,7 +64,7 @@ public final class FencingAutoConfiguration {
 	@ConditionalOnClass(StringRedisTemplate.class)
 	static class FencedRedisConfiguration {
 
-		@Bean
+		@Bean("io.quorumlock.fencedRedis")
 		@ConditionalOnBean(StringRedisTemplate.class)
 		@ConditionalOnMissingBean
 		FencedRedis fencedRedis(StringRedisTemplate redis, ObjectProvider<TimeSource> time) {

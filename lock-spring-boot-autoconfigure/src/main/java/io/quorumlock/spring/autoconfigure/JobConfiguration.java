@@ -93,7 +93,7 @@ class JobConfiguration {
 		decorator.onScheduler(this.dynamicJobs::start);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockTaskOwners")
 	@Role(BeanDefinition.ROLE_INFRASTRUCTURE)
 	static TaskOwners lockTaskOwners(ConfigurableListableBeanFactory beanFactory) {
 		return new TaskOwners(beanFactory);

@@ -31,7 +31,7 @@ final class ListenerConfiguration {
 	@Import(BrokerConfiguration.class)
 	static class KafkaConfiguration {
 
-		@Bean
+		@Bean("io.quorumlock.lockKafkaListeners")
 		KafkaListeners lockKafkaListeners(EndpointRegistrations registrations, BeanFactory beans) {
 			return new KafkaListeners(registrations, beans);
 		}
@@ -43,12 +43,12 @@ final class ListenerConfiguration {
 	@Import(BrokerConfiguration.class)
 	static class RabbitConfiguration {
 
-		@Bean
+		@Bean("io.quorumlock.lockRabbitListeners")
 		RabbitListeners lockRabbitListeners(EndpointRegistrations registrations) {
 			return new RabbitListeners(registrations);
 		}
 
-		@Bean
+		@Bean("io.quorumlock.lockRabbitRegistryLifecycle")
 		static RegistryLifecycle<?> lockRabbitRegistryLifecycle(ObjectProvider<RoleContainers> containers) {
 			return new RegistryLifecycle<>(RabbitListenerEndpointRegistry.class,
 					(registry) -> registry.getListenerContainers(), containers::getObject);
@@ -61,12 +61,12 @@ final class ListenerConfiguration {
 	@Import(BrokerConfiguration.class)
 	static class JmsConfiguration {
 
-		@Bean
+		@Bean("io.quorumlock.lockJmsListeners")
 		JmsListeners lockJmsListeners(EndpointRegistrations registrations) {
 			return new JmsListeners(registrations);
 		}
 
-		@Bean
+		@Bean("io.quorumlock.lockJmsRegistryLifecycle")
 		static RegistryLifecycle<?> lockJmsRegistryLifecycle(ObjectProvider<RoleContainers> containers) {
 			return new RegistryLifecycle<>(JmsListenerEndpointRegistry.class,
 					(registry) -> registry.getListenerContainers(), containers::getObject);

@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.properties.NodeTimings;
@@ -40,8 +41,9 @@ import org.springframework.core.env.Environment;
  * <p>
  * Each bean definition slows down the start of every application. An object is therefore
  * a bean only if users may inject or replace it, if Spring has to call it, or if several
- * configurations share it. A parameter that has the name of its bean saves Spring a
- * search through all definitions.
+ * configurations share it. The name of a bean begins with {@code io.quorumlock.}, so that
+ * it cannot clash. A parameter that has the rest of that name, which is usually an alias,
+ * saves Spring a search through all definitions.
  */
 @AutoConfiguration
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
@@ -50,7 +52,8 @@ import org.springframework.core.env.Environment;
 		AnnotatedMethodConfiguration.class, ListenerConfiguration.KafkaConfiguration.class,
 		ListenerConfiguration.RabbitConfiguration.class, ListenerConfiguration.JmsConfiguration.class,
 		TransactionConfiguration.class, ObserveConfiguration.class, AuditMetricsConfiguration.class,
-		PropertyChecks.class, LockExceptionHandler.class, TransactionalLockExceptionHandler.class })
+		PropertyChecks.class, LockExceptionHandler.class, TransactionalLockExceptionHandler.class,
+		ServletLockExceptionResolver.class, ReactiveLockExceptionHandler.class, FormerBeanNames.class })
 @ImportRuntimeHints(ListenerRuntimeHints.class)
 public final class LockAutoConfiguration {
 
@@ -66,7 +69,7 @@ public final class LockAutoConfiguration {
 	 * The settings, with the timeouts of the slowest store. Nothing is known about the
 	 * nodes of an application's own {@link LeaseNodes}, so they get the longer timeouts.
 	 */
-	@Bean
+	@Bean("io.quorumlock.lockSettings")
 	@ConditionalOnMissingBean
 	LockSettings lockSettings(LockProperties properties, Environment environment,
 			ConfigurableListableBeanFactory beans) {
@@ -79,7 +82,7 @@ public final class LockAutoConfiguration {
 		return new LockSettings(properties, environment, timings);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockLeaderContainers")
 	RoleContainers lockLeaderContainers(ObjectProvider<LeaderElection> election,
 			ObjectProvider<AnnotatedMethodScanner> scanner, ObjectProvider<RoleCampaigns> campaigns,
 			ObjectProvider<LockSettings> settings, ObjectProvider<LifecycleProperties> lifecycle,

@@ -16,6 +16,7 @@ import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
 import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import io.quorumlock.spring.autoconfigure.store.OnStoreNeeded;
 import io.quorumlock.spring.autoconfigure.store.StoreConnector;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.event.LockAuditor;
 import io.quorumlock.spring.event.LockEventPublisher;
@@ -48,11 +49,11 @@ import org.springframework.core.env.Environment;
 @Configuration(proxyBeanMethods = false)
 class LockManagerConfiguration {
 
-	private static final String NODES = "lockNodes";
+	private static final String NODES = "io.quorumlock.lockNodes";
 
 	// The lock manager depends on this bean, so the events during its shutdown are still
 	// published.
-	@Bean
+	@Bean("io.quorumlock.lockEventPublisher")
 	@ConditionalOnMissingBean
 	LockEventPublisher lockEventPublisher(ApplicationEventPublisher publisher, ObjectProvider<LockAuditor> auditor,
 			LockProperties properties, TimeSource time) {
@@ -77,13 +78,13 @@ class LockManagerConfiguration {
 		// Register the dependencies, so that the nodes are closed before whatever the
 		// stores use, such as a DataSource.
 		for (String store : beans.getBeanNamesForType(StoreConnector.class, false, false)) {
-			beans.registerDependentBean(store, NODES);
+			beans.registerDependentBean(store, BeanNames.canonical(beans, NODES));
 		}
 		return ConnectedNodes.connect(beans, environment, properties, lockSettings,
 				SystemTimeSource.unlessDefined(time));
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockCallbacks")
 	@ConditionalOnSingleCandidate(LeaseNodes.class)
 	@Conditional(OnStoreNeeded.class)
 	CallbackThreads lockCallbacks(Environment environment) {
@@ -96,7 +97,7 @@ class LockManagerConfiguration {
 	 * this bean is needed only for leader election. If the application's bean is itself a
 	 * {@link QuorumLockManager}, that same object is returned.
 	 */
-	@Bean
+	@Bean("io.quorumlock.quorumLockManager")
 	@Fallback
 	@ConditionalOnSingleCandidate(LeaseNodes.class)
 	@Conditional(OnStoreNeeded.class)
@@ -113,7 +114,7 @@ class LockManagerConfiguration {
 		LeaseNodes nodes = store.getObject();
 		// Register the dependency, so that the nodes are closed after the lock manager.
 		Stream.of(beans.getBeanNamesForType(LeaseNodes.class, false, false))
-			.forEach((name) -> beans.registerDependentBean(name, ReplacedLockManager.NAME));
+			.forEach((name) -> beans.registerDependentBean(name, BeanNames.canonical(beans, ReplacedLockManager.NAME)));
 		QuorumLockManager manager = new QuorumLockManager(nodes.nodes(), nodes.settings(), time, nodes.timers(),
 				time.entropy(), lockCallbacks.executor(), lockSettings.policy());
 		if (nodes instanceof ConnectedNodes connected) {

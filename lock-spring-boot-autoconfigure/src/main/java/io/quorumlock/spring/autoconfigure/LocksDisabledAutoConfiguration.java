@@ -1,6 +1,7 @@
 package io.quorumlock.spring.autoconfigure;
 
 import io.quorumlock.log.Loggers;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.listener.UnlockedContainers;
 import io.quorumlock.spring.schedule.item.UnlockedJobs;
 import io.quorumlock.template.LockTemplate;
@@ -13,6 +14,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
@@ -22,27 +24,28 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(after = LockAutoConfiguration.class)
 @ConditionalOnMissingBean(LockAutoConfiguration.class)
+@Import(FormerBeanNames.class)
 public final class LocksDisabledAutoConfiguration {
 
 	private static final Logger logger = Loggers.get(LocksDisabledAutoConfiguration.class);
 
-	@Bean
+	@Bean("io.quorumlock.quorumLockTemplate")
 	@ConditionalOnMissingBean
 	LockTemplate quorumLockTemplate() {
 		return LockTemplate.withoutLocks();
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockJobs")
 	UnlockedJobs lockJobs(ConfigurableApplicationContext context) {
 		return new UnlockedJobs(context, SchedulingCheck.ofDynamicJobs(context));
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockLeaderContainers")
 	UnlockedContainers lockLeaderContainers() {
 		return new UnlockedContainers();
 	}
 
-	@Bean
+	@Bean("io.quorumlock.locksDisabledNotice")
 	SmartInitializingSingleton locksDisabledNotice(Environment environment) {
 		boolean isSwitchedOff = Boolean.FALSE
 			.equals(Binder.get(environment).bind("lock.enabled", Boolean.class).orElse(null));

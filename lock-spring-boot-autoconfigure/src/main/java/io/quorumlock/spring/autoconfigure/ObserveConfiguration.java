@@ -27,7 +27,7 @@ import org.springframework.core.annotation.Order;
 class ObserveConfiguration {
 
 	// Not lazy, because this bean logs at startup that locks are not enforced.
-	@Bean
+	@Bean("io.quorumlock.lockBlockReports")
 	@Lazy(false)
 	WouldHaveBlockedReporter lockBlockReports(ApplicationEventPublisher publisher, TimeSource time) {
 		return new WouldHaveBlockedReporter(publisher::publishEvent, time);

@@ -11,6 +11,7 @@ import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.NoNode;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.time.TimeSource;
 import io.quorumlock.time.CallbackPool;
 import io.quorumlock.time.DaemonThreads;
@@ -32,20 +33,21 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 @ConditionalOnClass(name = "org.springframework.test.context.TestContext")
 class ReplacedLockManager implements BeanFactoryPostProcessor {
 
-	static final String NAME = "quorumLockManager";
+	static final String NAME = "io.quorumlock.quorumLockManager";
 
-	static final String WITHOUT_STORE = "lockManagerWithoutStore";
+	static final String WITHOUT_STORE = "io.quorumlock.lockManagerWithoutStore";
 
 	private static final Logger logger = Loggers.get(ReplacedLockManager.class);
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		if (beans.containsBeanDefinition(NAME) && beans.getSingleton(NAME) instanceof LockManager replacement
+		String name = BeanNames.canonical(beans, NAME);
+		if (beans.containsBeanDefinition(name) && beans.getSingleton(name) instanceof LockManager replacement
 				&& !(replacement instanceof QuorumLockManager) && beans instanceof BeanDefinitionRegistry registry) {
 			logger
 				.info("Locks: no store, because the LockManager was replaced, so methods with @LeaderOnly do not run. "
 						+ "To test with locks and leaders, use @AutoConfigureTestLocks");
-			beans.getBeanDefinition(NAME).setFallback(false);
+			beans.getBeanDefinition(name).setFallback(false);
 			RootBeanDefinition engine = new RootBeanDefinition(QuorumLockManager.class,
 					() -> withoutStore(beans.getBean(LockSettings.class), beans.getBean(TimeSource.class)));
 			engine.setFallback(true);

@@ -103,7 +103,8 @@ final class Resilience4jCheck {
 			}
 			return Position.ABSENT;
 		}
-		String advisor = (method.annotationType() == LeaderOnly.class) ? "leaderOnlyAdvisor" : "distributedLockAdvisor";
+		String advisor = (method.annotationType() == LeaderOnly.class) ? "io.quorumlock.leaderOnlyAdvisor"
+				: "io.quorumlock.distributedLockAdvisor";
 		return (ordered.getOrder() < this.beans.getBean(advisor, Ordered.class).getOrder()) ? Position.OUTSIDE
 				: Position.INSIDE;
 	}

@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 
 import io.quorumlock.LockManager;
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.spring.boot.BeanNames;
+import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.template.LockTemplate;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
@@ -33,11 +35,13 @@ final class ShutdownOrder {
 	 * before all lock managers and elections that do not depend on them.
 	 */
 	void register(Collection<String> annotated) {
-		List<String> workers = new ArrayList<>(List.of("lockScheduledRuns"));
+		List<String> workers = new ArrayList<>(
+				List.of(BeanNames.canonical(this.beanFactory, JobCoordinator.BEAN_NAME)));
 		workers.addAll(annotated);
 		// The beans that use the template are destroyed before it. A template of the
 		// application needs no lock manager
-		names(LockTemplate.class).stream().filter("quorumLockTemplate"::equals).forEach(workers::add);
+		String template = BeanNames.canonical(this.beanFactory, "io.quorumlock.quorumLockTemplate");
+		names(LockTemplate.class).stream().filter(template::equals).forEach(workers::add);
 		workers.addAll(names(Executor.class));
 		// In Spring Framework 6, runs of reactive scheduled methods are cancelled only
 		// when this post-processor is destroyed.

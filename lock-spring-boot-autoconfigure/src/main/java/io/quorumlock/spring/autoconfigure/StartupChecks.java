@@ -33,7 +33,7 @@ final class StartupChecks
 		implements SmartInitializingSingleton, SmartLifecycle, ApplicationListener<ContextRefreshedEvent> {
 
 	/** The name of this bean, which each context with the library's advice has. */
-	static final String NAME = "lockStartupChecks";
+	static final String NAME = "io.quorumlock.lockStartupChecks";
 
 	private final AnnotatedMethodScanner scanner;
 
@@ -111,7 +111,7 @@ final class StartupChecks
 	}
 
 	private RoleContainers containers() {
-		return this.beans.getBean("lockLeaderContainers", RoleContainers.class);
+		return this.beans.getBean("io.quorumlock.lockLeaderContainers", RoleContainers.class);
 	}
 
 	@Override

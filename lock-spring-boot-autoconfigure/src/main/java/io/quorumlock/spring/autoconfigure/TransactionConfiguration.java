@@ -49,7 +49,7 @@ import org.springframework.transaction.interceptor.TransactionAttributeSource;
 @ImportRuntimeHints(RefreshRuntimeHints.class)
 class TransactionConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.lockTransactionRegistrar")
 	static TransactionRegistrar lockTransactionRegistrar(ConfigurableListableBeanFactory beans,
 			Environment environment) {
 		return new TransactionRegistrar(beans, () -> anyLockRefreshesEntities(beans, environment));
@@ -57,7 +57,7 @@ class TransactionConfiguration {
 
 	// Spring Boot adds this bean to its transaction manager, even if that is created too
 	// early for post-processors
-	@Bean
+	@Bean("io.quorumlock.lockTransactionListeners")
 	TransactionListeners lockTransactionListeners(ObjectProvider<TransactionFence> fence,
 			ObjectProvider<NonJdbcFence> furtherFence, ConfigurableListableBeanFactory beans, Environment environment) {
 		// Observe mode leaves earlier reads alone, because it must not change what the
@@ -71,7 +71,7 @@ class TransactionConfiguration {
 						fence.getIfAvailable(), furtherFence.getIfAvailable(), beans.getBean(TimeSource.class)));
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockTransaction")
 	SpringTransaction lockTransaction(LockProperties properties, ObjectProvider<TransactionFence> fence,
 			ObjectProvider<NonJdbcFence> furtherFence, TransactionListeners lockTransactionListeners,
 			BeanFactory beans) {

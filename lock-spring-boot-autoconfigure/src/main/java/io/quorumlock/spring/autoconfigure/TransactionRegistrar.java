@@ -49,8 +49,8 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 	}
 
 	private TransactionalActionContext createActions() {
-		return new TransactionalActionContext(this.beans.getBean("lockTransaction", SpringTransaction.class),
-				listeners());
+		return new TransactionalActionContext(
+				this.beans.getBean("io.quorumlock.lockTransaction", SpringTransaction.class), listeners());
 	}
 
 	@Override
@@ -62,13 +62,13 @@ final class TransactionRegistrar implements BeanPostProcessor, SmartInitializing
 	}
 
 	private TransactionListeners listeners() {
-		return this.beans.getBean("lockTransactionListeners", TransactionListeners.class);
+		return this.beans.getBean("io.quorumlock.lockTransactionListeners", TransactionListeners.class);
 	}
 
 	@Override
 	public void afterSingletonsInstantiated() {
 		if (this.refreshesEntities.getAsBoolean() && (LockUsage.locksInCode(this.beans)
-				|| this.beans.getBean("lockAnnotatedMethodScanner", AnnotatedMethodScanner.class)
+				|| this.beans.getBean("io.quorumlock.lockAnnotatedMethodScanner", AnnotatedMethodScanner.class)
 					.scan()
 					.methods()
 					.stream()

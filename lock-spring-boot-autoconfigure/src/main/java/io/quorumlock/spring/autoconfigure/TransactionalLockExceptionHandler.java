@@ -9,13 +9,10 @@ import org.slf4j.Logger;
 
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
-import org.springframework.core.Ordered;
-import org.springframework.core.annotation.Order;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
-import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 
 /**
@@ -23,10 +20,8 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
  * present. It also answers with a problem detail if an open transaction of a former
  * holder blocks a lock.
  */
-@ControllerAdvice
-@Order(Ordered.LOWEST_PRECEDENCE)
 @ConditionalOnWebApplication
-@ConditionalOnClass({ ControllerAdvice.class, CannotAcquireLockException.class })
+@ConditionalOnClass({ ExceptionHandler.class, CannotAcquireLockException.class })
 @ConditionalOnSetting(value = "lock.problemdetails.enabled", missing = true)
 class TransactionalLockExceptionHandler extends LockExceptionHandler {
 

@@ -10,6 +10,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.annotation.OnFollower;
 import io.quorumlock.election.LeaderElection;
+import io.quorumlock.spring.autoconfigure.FormerNames;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
@@ -37,6 +38,7 @@ import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.aot.ApplicationContextAotGenerator;
 import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.io.InputStreamSource;
@@ -62,7 +64,8 @@ class AheadOfTimeTests {
 		try (RedisQuorum quorum = RedisQuorum.start(3)) {
 			TestPropertyValues nodes = TestPropertyValues.of(TestTimeouts.properties())
 				.and("lock.nodes=" + quorum.nodes());
-			start(nodes, (context) -> {
+			start(Application.class, nodes, (context) -> {
+				assertThat(context.getBean("quorumLockManager")).isSameAs(context.getBean(LockManager.class));
 				Voters.awaitAll(context.getBean(LockManager.class));
 				Jobs jobs = context.getBean(Jobs.class);
 				assertThat(jobs.pay(new Order(42))).isEqualTo("orders/42");
@@ -74,6 +77,20 @@ class AheadOfTimeTests {
 					.get("lockHealthContributor")
 					.health()
 					.getDetails()).containsEntry("nodesVoting", 3);
+			});
+		}
+	}
+
+	@Test
+	@CompileWithForkedClassLoader
+	void processedApplicationMayUseEachFormerBeanName() {
+		try (RedisQuorum quorum = RedisQuorum.start(3)) {
+			TestPropertyValues nodes = TestPropertyValues.of(TestTimeouts.properties())
+				.and("lock.nodes=" + quorum.nodes());
+			start(WithFormerNames.class, nodes, (context) -> {
+				Voters.awaitAll(context.getBean(LockManager.class));
+				assertThat(context.getBean(Jobs.class).pay(new Order(42))).isEqualTo("orders/42");
+				assertThat(FormerNames.ALL).allMatch((name) -> context.getBean(name) instanceof FormerNames.HomeMade);
 			});
 		}
 	}
@@ -124,23 +141,26 @@ class AheadOfTimeTests {
 
 	private static RuntimeHints process(String... properties) {
 		DefaultGenerationContext generation = generation(new InMemoryGeneratedFiles());
-		process(TestPropertyValues.of(properties).and("lock.nodes=redis://nowhere.invalid"), generation);
+		process(Application.class, TestPropertyValues.of(properties).and("lock.nodes=redis://nowhere.invalid"),
+				generation);
 		return generation.getRuntimeHints();
 	}
 
-	private static ClassName process(TestPropertyValues properties, DefaultGenerationContext generation) {
+	private static ClassName process(Class<?> application, TestPropertyValues properties,
+			DefaultGenerationContext generation) {
 		try (AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
 			properties.applyTo(context);
-			context.register(Application.class);
+			context.register(application);
 			ClassName initializer = new ApplicationContextAotGenerator().processAheadOfTime(context, generation);
 			generation.writeGeneratedContent();
 			return initializer;
 		}
 	}
 
-	private static void start(TestPropertyValues properties, Consumer<GenericApplicationContext> test) {
+	private static void start(Class<?> application, TestPropertyValues properties,
+			Consumer<GenericApplicationContext> test) {
 		InMemoryGeneratedFiles files = new InMemoryGeneratedFiles();
-		ClassName initializer = process(properties, generation(files));
+		ClassName initializer = process(application, properties, generation(files));
 		compiler(files).compile((compiled) -> {
 			try (GenericApplicationContext context = new GenericApplicationContext()) {
 				properties.applyTo(context);
@@ -206,6 +226,12 @@ class AheadOfTimeTests {
 		PaperReports reports() {
 			return new PaperReports();
 		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@Import({ Application.class, FormerNames.class })
+	static class WithFormerNames {
 
 	}
 

@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.StreamUtils;
@@ -198,6 +199,21 @@ class ArchitectureTests {
 			.should()
 			.notBePublic()
 			.allowEmptyShould(true));
+	}
+
+	// Spring Boot derives the name of a health contributor from that of its bean
+	@Test
+	void namesOfBeansCannotClashWithThoseOfAnApplication() {
+		assertThat(CLASSES.stream().flatMap((type) -> type.getMethods().stream()))
+			.filteredOn((method) -> method.isAnnotatedWith(Bean.class))
+			.filteredOn((method) -> !method.getName().endsWith("HealthContributor"))
+			.isNotEmpty()
+			.allSatisfy((method) -> {
+				Bean bean = method.getAnnotationOfType(Bean.class);
+				assertThat(Stream.concat(Stream.of(bean.name()), Stream.of(bean.value()))).as(method.getFullName())
+					.isNotEmpty()
+					.allMatch((name) -> name.matches("io\\.quorumlock\\.\\w+"));
+			});
 	}
 
 	@Test

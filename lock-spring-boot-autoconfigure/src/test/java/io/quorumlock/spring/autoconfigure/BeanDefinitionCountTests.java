@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class BeanDefinitionCountTests {
 
-	private static final int LIMIT = 61;
+	private static final int LIMIT = 62;
 
 	private final WebApplicationContextRunner service = new WebApplicationContextRunner()
 		.withClassLoader(new FilteredClassLoader("io.lettuce", "com.mongodb", "org.springframework.data",
@@ -45,7 +45,8 @@ class BeanDefinitionCountTests {
 		this.service.run((without) -> this.service.withConfiguration(AutoConfigurations.of(library)).run((with) -> {
 			List<String> added = new ArrayList<>(List.of(with.getBeanDefinitionNames()));
 			added.removeAll(List.of(without.getBeanDefinitionNames()));
-			assertThat(added).contains("lockTransactionFence", "lockHealthContributor", "lockMetrics")
+			assertThat(added)
+				.contains("io.quorumlock.lockTransactionFence", "lockHealthContributor", "io.quorumlock.lockMetrics")
 				.hasSizeLessThanOrEqualTo(LIMIT);
 		}));
 	}

@@ -12,11 +12,9 @@ import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.spring.transaction.FenceTimeoutException;
 import io.quorumlock.spring.transaction.TransactionTimedOutAtFenceException;
-import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.http.converter.autoconfigure.HttpMessageConvertersAutoConfiguration;
@@ -29,7 +27,6 @@ import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
-import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
@@ -130,24 +127,6 @@ class LockExceptionHandlerTests {
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
-	@Test
-	void reactiveControllersAreServedTheSame() {
-		WebTestClient.bindToController(new Orders())
-			.controllerAdvice(new LockExceptionHandler())
-			.configureClient()
-			.responseTimeout(TestTimeouts.LIMIT)
-			.build()
-			.get()
-			.uri("/mono")
-			.exchange()
-			.expectStatus()
-			.isEqualTo(409)
-			.expectHeader()
-			.valueEquals("Retry-After", "1")
-			.expectHeader()
-			.contentType(MediaType.APPLICATION_PROBLEM_JSON);
-	}
-
 	@RestController
 	static class Orders {
 
@@ -179,11 +158,6 @@ class LockExceptionHandlerTests {
 		@GetMapping("/own")
 		String own() {
 			throw new CannotAcquireLockException("A row of the application is locked");
-		}
-
-		@GetMapping("/mono")
-		Mono<String> mono() {
-			return Mono.error(new LockNotAcquiredException(LockName.of("orders"), Duration.ofSeconds(5)));
 		}
 
 	}

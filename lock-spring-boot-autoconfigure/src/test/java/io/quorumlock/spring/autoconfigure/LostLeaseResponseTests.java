@@ -29,6 +29,7 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
+import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -68,11 +69,11 @@ class LostLeaseResponseTests {
 			.run((context) -> {
 				this.work = context.getBean(Work.class);
 				check(MockMvcWebTestClient.bindToController(new Bookings())
-					.controllerAdvice(new LockExceptionHandler())
+					.controllerAdvice(new Advice())
 					.configureClient()
 					.responseTimeout(TestTimeouts.LIMIT));
 				check(WebTestClient.bindToController(new Bookings())
-					.controllerAdvice(new LockExceptionHandler())
+					.controllerAdvice(new Advice())
 					.configureClient()
 					.responseTimeout(TestTimeouts.LIMIT));
 			});
@@ -143,6 +144,11 @@ class LostLeaseResponseTests {
 			}
 
 		});
+	}
+
+	@ControllerAdvice
+	static class Advice extends LockExceptionHandler {
+
 	}
 
 	@RestController

@@ -4,6 +4,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
@@ -15,6 +16,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
@@ -28,11 +30,12 @@ import org.springframework.util.ClassUtils;
 @AutoConfigureOrder(Ordered.HIGHEST_PRECEDENCE)
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties(LockProperties.class)
+@Import(FormerBeanNames.class)
 public final class TestLocksAutoConfiguration {
 
 	// Uses as many nodes as production does, so that a configured 'lock.quorum' stays
 	// valid
-	@Bean
+	@Bean("io.quorumlock.testLocks")
 	TestLocks testLocks(LockProperties properties, Environment environment, ApplicationEventPublisher publisher,
 			LockSettings lockSettings) {
 		int nodes = Math.max(1, StoreTypes.load(ClassUtils.getDefaultClassLoader()).votes(properties.nodes()));
@@ -42,12 +45,12 @@ public final class TestLocksAutoConfiguration {
 	}
 
 	// TestLocks closes the lock manager, without waiting for locks to be released
-	@Bean(destroyMethod = "")
+	@Bean(name = "io.quorumlock.quorumLockManager", destroyMethod = "")
 	QuorumLockManager quorumLockManager(TestLocks testLocks) {
 		return testLocks.lockManager();
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockLeaderElection")
 	LeaderElection lockLeaderElection(TestLocks testLocks) {
 		return testLocks.leaderElection();
 	}

@@ -54,8 +54,8 @@ class AutoConfigureTestLocksTests {
 		assertThat(this.context.getBeansOfType(LockManager.class)).hasSize(1).containsValue(this.locks.lockManager());
 		assertThat(this.context.getBeansOfType(LeaderElection.class)).hasSize(1);
 		assertThat(this.context.getBeanDefinitionNames())
-			.doesNotContain("lockRedisNodes", "lockConnectionDetails", "lockEventLoop")
-			.contains("lockRoleCampaigns", "distributedLockAdvisor");
+			.doesNotContain("io.quorumlock.lockRedisNodes", "io.quorumlock.lockConnectionDetails", "lockEventLoop")
+			.contains("io.quorumlock.lockRoleCampaigns", "io.quorumlock.distributedLockAdvisor");
 	}
 
 	@Test

@@ -22,8 +22,8 @@ class SlicedApplicationTests {
 
 	@Test
 	void annotatedMethodsAreLockedThereToo() {
-		assertThat(this.context.getBeanDefinitionNames()).contains("testLocks", "distributedLockAdvisor",
-				"lockRoleCampaigns");
+		assertThat(this.context.getBeanDefinitionNames()).contains("io.quorumlock.testLocks",
+				"io.quorumlock.distributedLockAdvisor", "io.quorumlock.lockRoleCampaigns");
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import io.quorumlock.log.Loggers;
+import io.quorumlock.spring.boot.BeanNames;
 import net.javacrumbs.shedlock.core.LockProvider;
 import org.slf4j.Logger;
 
@@ -27,8 +28,11 @@ final class BothLocksCheck implements SmartInitializingSingleton {
 
 	/** Returns the names of the application's own providers, and creates no bean. */
 	static List<String> formerProviders(ListableBeanFactory beans) {
+		String both = BeanNames.canonical(beans, BothLocksConfiguration.PROVIDER);
+		// An application may define the library's provider itself, under its former name
+		List<String> own = List.of(both, "io.quorumlock.quorumLockProvider", "quorumLockProvider");
 		return Stream.of(beans.getBeanNamesForType(LockProvider.class, true, false))
-			.filter((name) -> !name.equals(BothLocksConfiguration.PROVIDER) && !name.equals("quorumLockProvider"))
+			.filter((name) -> !own.contains(name))
 			.toList();
 	}
 
@@ -44,7 +48,7 @@ final class BothLocksCheck implements SmartInitializingSingleton {
 		}
 		for (String provider : former) {
 			List<String> users = Stream.of(this.beans.getDependentBeans(provider))
-				.filter((user) -> !user.equals(BothLocksConfiguration.PROVIDER))
+				.filter((user) -> !user.equals(BeanNames.canonical(this.beans, BothLocksConfiguration.PROVIDER)))
 				.toList();
 			if (!users.isEmpty()) {
 				logger.warn("The beans {} use '{}' directly, so they take only ShedLock's lock although "

@@ -41,17 +41,17 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 class BothLocksConfiguration {
 
 	/** The name of the provider that takes both locks. */
-	static final String PROVIDER = "bothLocksProvider";
+	static final String PROVIDER = "io.quorumlock.bothLocksProvider";
 
 	private static final Logger logger = Loggers.get(BothLocksConfiguration.class);
 
-	@Bean
+	@Bean("io.quorumlock.bothLocksPostProcessor")
 	@ConditionalOnSetting("lock.shedlock.also")
 	static BothLocksPostProcessor bothLocksPostProcessor() {
 		return new BothLocksPostProcessor();
 	}
 
-	@Bean
+	@Bean("io.quorumlock.bothLocksCheck")
 	@ConditionalOnSetting("lock.shedlock.also")
 	BothLocksCheck bothLocksCheck(ConfigurableListableBeanFactory beans) {
 		return new BothLocksCheck(beans);
@@ -74,7 +74,7 @@ class BothLocksConfiguration {
 		 * have done a run without saving it. The extractor is lazy, because it exists,
 		 * and is needed, only if the application has enabled ShedLock's annotations.
 		 */
-		@Bean
+		@Bean("io.quorumlock.shedLockScheduledTasks")
 		ShedLockJobRegistrar shedLockScheduledTasks(ConfigurableListableBeanFactory beanFactory,
 				@Lazy ExtendedLockConfigurationExtractor annotations, JobCoordinator coordinator) {
 			return new ShedLockJobRegistrar(beanFactory, annotations, coordinator, true);

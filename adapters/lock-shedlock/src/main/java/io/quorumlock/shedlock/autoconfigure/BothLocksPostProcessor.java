@@ -23,13 +23,13 @@ final class BothLocksPostProcessor implements BeanFactoryPostProcessor {
 
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		if (beans.containsBeanDefinition(BothLocksConfiguration.PROVIDER)) {
+		if (beans.containsLocalBean(BothLocksConfiguration.PROVIDER)) {
 			BothLocksCheck.formerProviders(beans)
 				.stream()
 				.filter(beans::containsBeanDefinition)
 				.forEach((name) -> beans.getBeanDefinition(name).setPrimary(false));
 		}
-		if (beans.containsBeanDefinition(SingleProviderBeanFactory.BEAN_NAME)) {
+		if (beans.containsLocalBean(SingleProviderBeanFactory.BEAN_NAME)) {
 			for (String name : beans.getBeanDefinitionNames()) {
 				replaceBeanFactory(beans.getBeanDefinition(name), beans.getBeanClassLoader());
 			}

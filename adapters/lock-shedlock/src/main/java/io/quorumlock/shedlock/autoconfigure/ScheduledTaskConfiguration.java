@@ -25,13 +25,13 @@ import org.springframework.context.annotation.Configuration;
 @ConditionalOnMissingBean(LockProvider.class)
 class ScheduledTaskConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.shedLockScheduledTasks")
 	ShedLockJobRegistrar shedLockScheduledTasks(ConfigurableListableBeanFactory beanFactory,
 			ExtendedLockConfigurationExtractor annotations, JobCoordinator coordinator) {
 		return new ShedLockJobRegistrar(beanFactory, annotations, coordinator, false);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.quorumLockProvider")
 	QuorumLockProvider quorumLockProvider(LockManager lockManager, ShedLockJobRegistrar tasks) {
 		return tasks.lockProvider(lockManager);
 	}

@@ -14,10 +14,10 @@ import org.springframework.context.annotation.Import;
 /** {@link EnableAutoConfiguration Auto-configuration} for {@link QuorumLockProvider}. */
 @AutoConfiguration(afterName = "io.quorumlock.spring.autoconfigure.LockAutoConfiguration")
 @ConditionalOnSingleCandidate(LockManager.class)
-@Import({ BothLocksConfiguration.class, ScheduledTaskConfiguration.class })
+@Import({ BothLocksConfiguration.class, ScheduledTaskConfiguration.class, FormerBeanName.class })
 public final class ShedLockAutoConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.quorumLockProvider")
 	@ConditionalOnMissingBean(LockProvider.class)
 	QuorumLockProvider quorumLockProvider(LockManager lockManager) {
 		return new QuorumLockProvider(lockManager);

@@ -13,7 +13,7 @@ import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 @SuppressWarnings("serial")
 final class SingleProviderBeanFactory extends DefaultListableBeanFactory {
 
-	static final String BEAN_NAME = "shedLockBeanFactory";
+	static final String BEAN_NAME = "io.quorumlock.shedLockBeanFactory";
 
 	SingleProviderBeanFactory(BeanFactory application) {
 		super(application);

@@ -4,6 +4,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.spring.actuate.LeadershipEndpoint;
 import io.quorumlock.spring.actuate.LeadershipEndpointWebExtension;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
 import org.springframework.boot.actuate.autoconfigure.endpoint.expose.EndpointExposure;
@@ -15,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for the {@link LeadershipEndpoint}.
@@ -23,15 +25,16 @@ import org.springframework.context.annotation.Bean;
 @ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnAvailableEndpoint(LeadershipEndpoint.class)
 @ConditionalOnSingleCandidate(LeaderElection.class)
+@Import(FormerBeanNames.class)
 public final class LeadershipEndpointAutoConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.leadershipEndpoint")
 	@ConditionalOnMissingBean
 	LeadershipEndpoint leadershipEndpoint(LeaderElection election) {
 		return new LeadershipEndpoint(election);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.leadershipEndpointWebExtension")
 	@ConditionalOnMissingBean
 	@ConditionalOnBean(LeadershipEndpoint.class)
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)

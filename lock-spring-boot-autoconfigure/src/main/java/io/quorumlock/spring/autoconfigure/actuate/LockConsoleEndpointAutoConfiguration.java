@@ -9,6 +9,7 @@ import io.quorumlock.spring.actuate.console.ConsoleLinks;
 import io.quorumlock.spring.actuate.console.ConsoleStoreInfo;
 import io.quorumlock.spring.actuate.console.LockConsoleEndpoint;
 import io.quorumlock.spring.actuate.console.LockHistory;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
@@ -37,19 +39,20 @@ import org.springframework.web.util.HtmlUtils;
 @ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class, HtmlUtils.class })
 @ConditionalOnAvailableEndpoint(LockConsoleEndpoint.class)
 @ConditionalOnSingleCandidate(QuorumLockManager.class)
+@Import(FormerBeanNames.class)
 public final class LockConsoleEndpointAutoConfiguration {
 
 	private static final String PATHS = "management.endpoints.web.path-mapping.";
 
 	// Not lazy, because the history must record events before the page is first opened.
-	@Bean
+	@Bean("io.quorumlock.lockHistory")
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	LockHistory lockHistory(QuorumLockManager lockManager) {
 		return new LockHistory(lockManager.engine());
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockConsoleEndpoint")
 	@ConditionalOnMissingBean
 	LockConsoleEndpoint lockConsoleEndpoint(QuorumLockManager lockManager, LeaderElection election, LockHistory history,
 			JobCoordinator coordinator, ObjectProvider<LockJobsEndpointWebExtension> jobs,

@@ -10,6 +10,7 @@ import io.quorumlock.spring.actuate.health.HealthReport;
 import io.quorumlock.spring.actuate.health.LockHealthIndicator;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.store.ConnectedNodes;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.transaction.TransactionFence;
 
@@ -44,9 +45,10 @@ public final class LockHealthContributorAutoConfiguration {
 					() -> ConnectedNodesFinder.find(beans).map(ConnectedNodes::conflict).orElse(null),
 					ConnectedNodesFinder.agreement(beans));
 			return () -> indicator.call()
-				.withFenceProblems((beans.getSingleton("lockTransactionFence") instanceof TransactionFence fence)
-						? fence.problems() : List.of())
-				.withWaits((beans.getSingleton(JobCoordinator.BEAN_NAME) instanceof JobCoordinator jobs)
+				.withFenceProblems((BeanNames.singleton(beans,
+						"io.quorumlock.lockTransactionFence") instanceof TransactionFence fence) ? fence.problems()
+								: List.of())
+				.withWaits((BeanNames.singleton(beans, JobCoordinator.BEAN_NAME) instanceof JobCoordinator jobs)
 						? jobs.describeLongWaits() : List.of());
 		});
 	}

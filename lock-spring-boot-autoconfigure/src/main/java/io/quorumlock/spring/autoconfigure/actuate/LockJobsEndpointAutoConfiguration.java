@@ -7,6 +7,7 @@ import io.quorumlock.spring.actuate.JobRunForwarder;
 import io.quorumlock.spring.actuate.LockJobsEndpoint;
 import io.quorumlock.spring.actuate.LockJobsEndpointWebExtension;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.time.TimeSource;
 
@@ -23,6 +24,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -32,11 +34,12 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnAvailableEndpoint(LockJobsEndpoint.class)
 @ConditionalOnBean(JobCoordinator.class)
+@Import(FormerBeanNames.class)
 public final class LockJobsEndpointAutoConfiguration {
 
 	// Not lazy, because another instance may ask for a run before this instance's
 	// endpoint is first called.
-	@Bean
+	@Bean("io.quorumlock.lockJobRunForwarder")
 	@Lazy(false)
 	JobRunForwarder lockJobRunForwarder(JobCoordinator coordinator, Jobs jobs, ObjectProvider<LeaderElection> elections,
 			ObjectProvider<EndpointAccessResolver> access, ApplicationEventPublisher events) {
@@ -48,20 +51,20 @@ public final class LockJobsEndpointAutoConfiguration {
 		return runs;
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockJobsEndpoint")
 	@ConditionalOnMissingBean
 	LockJobsEndpoint lockJobsEndpoint(JobCoordinator coordinator, JobRunForwarder runs) {
 		return new LockJobsEndpoint(coordinator, runs);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockJobsEndpointWebExtension")
 	@ConditionalOnMissingBean
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)
 	LockJobsEndpointWebExtension lockJobsEndpointWebExtension(Jobs jobs, JobRunForwarder runs, TimeSource time) {
 		return new LockJobsEndpointWebExtension(jobs, runs, time);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockJobsContentAdvisor")
 	OperationInvokerAdvisor lockJobsContentAdvisor() {
 		return LockJobsEndpointWebExtension.refusingOtherContent();
 	}

@@ -10,6 +10,7 @@ import io.micrometer.core.instrument.config.MeterFilterReply;
 import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.listener.RoleContainers;
@@ -31,6 +32,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for metrics of locks, nodes and
@@ -41,11 +43,12 @@ import org.springframework.context.annotation.Bean;
 				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration" })
 @ConditionalOnClass(MeterBinder.class)
 @ConditionalOnBean(MeterRegistry.class)
+@Import(FormerBeanNames.class)
 public final class LockMetricsAutoConfiguration {
 
 	// Describes the meters, and suppresses those of the observations. The lock manager's
 	// own meters measure the same, and also cover calls without annotations.
-	@Bean({ "lockObservationMeterFilter", "lockDescriptionMeterFilter" })
+	@Bean({ "io.quorumlock.lockObservationMeterFilter", "io.quorumlock.lockDescriptionMeterFilter" })
 	static MeterFilter lockObservationMeterFilter() {
 		MeterFilter descriptions = LockMeters.descriptions();
 		return new MeterFilter() {
@@ -63,14 +66,14 @@ public final class LockMetricsAutoConfiguration {
 		};
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockMetrics")
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(QuorumLockManager.class)
 	LockMetrics lockMetrics(QuorumLockManager lockManager) {
 		return new LockMetrics(lockManager.engine());
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockLeadershipMetrics")
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(LeaderElection.class)
 	LeadershipMetrics lockLeadershipMetrics(MeterRegistry registry, LeaderElection election,
@@ -83,7 +86,7 @@ public final class LockMetricsAutoConfiguration {
 		}, (role) -> (all != null) ? all.stopped(role).size() : 0, SystemTimeSource.unlessDefined(time));
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockJobMetrics")
 	@ConditionalOnMissingBean
 	@ConditionalOnBean(JobCoordinator.class)
 	JobMetrics lockJobMetrics(MeterRegistry registry, JobCoordinator coordinator, TimeSource time) {

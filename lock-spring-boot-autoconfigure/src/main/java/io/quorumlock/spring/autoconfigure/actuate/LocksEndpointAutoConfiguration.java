@@ -5,6 +5,7 @@ import io.quorumlock.spring.actuate.BlockingTransactions;
 import io.quorumlock.spring.actuate.LocksEndpoint;
 import io.quorumlock.spring.actuate.LocksEndpointWebExtension;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.lock.advice.LockInspection;
@@ -25,6 +26,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /** {@link EnableAutoConfiguration Auto-configuration} for the {@link LocksEndpoint}. */
@@ -32,11 +34,12 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnClass({ Endpoint.class, ConditionalOnAvailableEndpoint.class })
 @ConditionalOnAvailableEndpoint(LocksEndpoint.class)
 @ConditionalOnSingleCandidate(QuorumLockManager.class)
+@Import(FormerBeanNames.class)
 public final class LocksEndpointAutoConfiguration {
 
 	// Not lazy, because another instance may request a forced release before this
 	// instance's endpoint is first called.
-	@Bean
+	@Bean("io.quorumlock.locksEndpoint")
 	@Lazy(false)
 	@ConditionalOnMissingBean
 	LocksEndpoint locksEndpoint(QuorumLockManager lockManager, LockProperties properties, LockSettings settings,
@@ -53,13 +56,13 @@ public final class LocksEndpointAutoConfiguration {
 
 	/** Asks for the beans by name, because their classes need optional libraries. */
 	private static BlockingTransactions transactions(BeanFactory beans) {
-		String jdbc = "lockTransactionFence";
+		String jdbc = "io.quorumlock.lockTransactionFence";
 		return new BlockingTransactions(beans.containsBean(jdbc)
 				? (lock, token) -> beans.getBean(jdbc, TransactionFence.class).hasOpenTransaction(lock, token) : null,
-				beans.containsBean("lockMongoTransactionFence"));
+				beans.containsBean("io.quorumlock.lockMongoTransactionFence"));
 	}
 
-	@Bean
+	@Bean("io.quorumlock.locksEndpointWebExtension")
 	@ConditionalOnMissingBean
 	@ConditionalOnBean(LocksEndpoint.class)
 	@ConditionalOnAvailableEndpoint(exposure = EndpointExposure.WEB)

@@ -30,7 +30,7 @@ public final class FixedSettingsCheck implements BeanFactoryPostProcessor {
 	 * properties and before any bean can connect to a store.
 	 */
 	public static void register(ConfigurableListableBeanFactory beans, Map<String, String> built) {
-		beans.registerSingleton("lockFixedSettingsCheck", new FixedSettingsCheck(built));
+		beans.registerSingleton("io.quorumlock.lockFixedSettingsCheck", new FixedSettingsCheck(built));
 	}
 
 	@Override

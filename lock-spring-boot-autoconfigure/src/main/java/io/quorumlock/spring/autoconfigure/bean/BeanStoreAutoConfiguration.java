@@ -8,6 +8,7 @@ import io.quorumlock.records.node.LockStoreAdapter;
 import io.quorumlock.records.node.RecordStore;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
@@ -15,6 +16,7 @@ import io.quorumlock.spring.autoconfigure.records.RecordStoreConnector;
 import io.quorumlock.spring.autoconfigure.store.ConditionalOnStore;
 import io.quorumlock.spring.autoconfigure.store.StoreConnector;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.store.LockStore;
 
 import org.springframework.beans.factory.BeanFactoryUtils;
@@ -23,6 +25,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -33,9 +36,10 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnStore(BeanStoreType.class)
 @EnableConfigurationProperties(LockProperties.class)
 @Lazy
+@Import(FormerBeanNames.class)
 public final class BeanStoreAutoConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.lockBeanNodes")
 	StoreConnector lockBeanNodes(ConfigurableListableBeanFactory beans, LockProperties properties,
 			LockSettings settings) {
 		Map<String, RecordStore> stores = new LinkedHashMap<>();
@@ -54,7 +58,7 @@ public final class BeanStoreAutoConfiguration {
 	private static LockStore bean(ConfigurableListableBeanFactory beans, String name, StoreTypes.Entry entry) {
 		if (beans.containsBean(name) && beans.getBean(name) instanceof LockStore store) {
 			// Spring must not close the store before the locks have been released
-			beans.registerDependentBean(name, BeanStoreType.CONNECTOR);
+			beans.registerDependentBean(name, BeanNames.canonical(beans, BeanStoreType.CONNECTOR));
 			return store;
 		}
 		List<String> known = List

@@ -11,7 +11,7 @@ final class BeanStoreType implements StoreType {
 
 	static final String PREFIX = "bean:";
 
-	static final String CONNECTOR = "lockBeanNodes";
+	static final String CONNECTOR = "io.quorumlock.lockBeanNodes";
 
 	/** With a number, the entry is the address of a Redis server on the host "bean". */
 	private static final Pattern ENTRY = Pattern.compile(PREFIX + "(?!\\d).*");

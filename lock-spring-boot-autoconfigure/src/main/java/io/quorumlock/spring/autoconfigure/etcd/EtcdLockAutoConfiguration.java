@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.etcd;
 
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.ConditionalOnStore;
@@ -15,6 +16,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.util.ClassUtils;
 
@@ -27,9 +29,10 @@ import org.springframework.util.ClassUtils;
 @ConditionalOnStore(EtcdStoreType.class)
 @EnableConfigurationProperties({ LockProperties.class, EtcdLockProperties.class })
 @Lazy
+@Import(FormerBeanNames.class)
 public final class EtcdLockAutoConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.lockEtcdNodes")
 	StoreConnector lockEtcdNodes(ConfigurableListableBeanFactory beans, LockProperties properties,
 			EtcdLockProperties etcd, ObjectProvider<SslBundles> bundles, LockSettings settings) {
 		if (!ClassUtils.isPresent(EtcdStoreType.MODULE, beans.getBeanClassLoader())) {

@@ -22,7 +22,7 @@ final class EtcdStoreType implements StoreType {
 
 	@Override
 	public String beanName() {
-		return "lockEtcdNodes";
+		return "io.quorumlock.lockEtcdNodes";
 	}
 
 	@Override

@@ -32,7 +32,7 @@ final class DatabaseStoreType implements StoreType {
 
 	@Override
 	public String beanName() {
-		return "lockDatabaseNode";
+		return "io.quorumlock.lockDatabaseNode";
 	}
 
 	@Override

@@ -30,7 +30,7 @@ final class FenceObstacleFinder {
 	 * fenced or does not answer.
 	 */
 	static @Nullable String find(ConfigurableListableBeanFactory beans) {
-		if (beans.containsBean("lockTransactionFence")
+		if (beans.containsBean("io.quorumlock.lockTransactionFence")
 				|| DRIVERS.stream().noneMatch((driver) -> ClassUtils.isPresent(driver, beans.getBeanClassLoader()))) {
 			return null;
 		}

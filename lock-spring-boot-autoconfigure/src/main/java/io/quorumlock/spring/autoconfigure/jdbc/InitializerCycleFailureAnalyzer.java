@@ -22,7 +22,7 @@ import org.springframework.util.ObjectUtils;
 @Order(Ordered.HIGHEST_PRECEDENCE)
 class InitializerCycleFailureAnalyzer extends AbstractFailureAnalyzer<BeanCurrentlyInCreationException> {
 
-	private static final String NODE = "lockDatabaseNode";
+	private static final String NODE = "io.quorumlock.lockDatabaseNode";
 
 	private static final String ACTION = "Take the lock after the initialization, in a bean that is annotated with "
 			+ "@DependsOnDatabaseInitialization. The migrations of Flyway and Liquibase need no lock, because "

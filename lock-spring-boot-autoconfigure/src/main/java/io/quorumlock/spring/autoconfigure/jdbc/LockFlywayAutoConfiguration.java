@@ -10,6 +10,7 @@ import java.util.Locale;
 import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.store.Schema;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.configuration.Configuration;
 
@@ -20,6 +21,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that lets Flyway start in a schema
@@ -29,9 +31,10 @@ import org.springframework.context.annotation.Bean;
 @AutoConfiguration
 @ConditionalOnClass(Flyway.class)
 @EnableConfigurationProperties(JdbcLockProperties.class)
+@Import(FormerBeanNames.class)
 public final class LockFlywayAutoConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.lockTablesFlywayBaseline")
 	static BeanPostProcessor lockTablesFlywayBaseline(ObjectProvider<JdbcLockProperties> properties) {
 		return new BeanPostProcessor() {
 

@@ -4,6 +4,7 @@ import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.store.LockUsage;
 import io.quorumlock.spring.boot.BeanNames;
@@ -19,6 +20,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
@@ -28,6 +30,7 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration(after = LockAutoConfiguration.class)
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @ConditionalOnBean({ QuorumLockManager.class, LockProperties.class })
+@Import(FormerBeanNames.class)
 public final class MissingFenceAutoConfiguration {
 
 	private static final Logger logger = Loggers.get(MissingFenceAutoConfiguration.class);
@@ -38,7 +41,7 @@ public final class MissingFenceAutoConfiguration {
 
 	static final String REACTIVE = "org.springframework.transaction.ReactiveTransactionManager";
 
-	@Bean
+	@Bean("io.quorumlock.lockMissingFenceCheck")
 	SmartInitializingSingleton lockMissingFenceCheck(LockProperties properties, ConfigurableListableBeanFactory beans) {
 		return () -> check(properties, beans);
 	}
@@ -60,7 +63,7 @@ public final class MissingFenceAutoConfiguration {
 						+ "to false to accept that");
 			}
 			else if (hasTransactions && (hasDataSource || BeanNames.has(beans, MONGODB))
-					&& !beans.containsBean("lockTransactionFence")) {
+					&& !beans.containsBean("io.quorumlock.lockTransactionFence")) {
 				// A lambda would put this type into the signature of a method, and Spring
 				// could then not inspect this class without spring-tx
 				TransactionListeners listeners = beans.getBeanProvider(TransactionListeners.class).getIfUnique();
@@ -91,7 +94,7 @@ public final class MissingFenceAutoConfiguration {
 	 */
 	private static boolean reportMethods(ConfigurableListableBeanFactory beans, @Nullable String obstacle) {
 		UnfencedMethodFinder methods = new UnfencedMethodFinder(beans);
-		String accept = beans.containsBean("lockTransactionFence")
+		String accept = beans.containsBean("io.quorumlock.lockTransactionFence")
 				? "Setting 'lock.fence-transactions' to false ends this warning, but turns off fencing for JDBC too"
 				: "To accept that they are not fenced, set 'lock.fence-transactions' to false";
 		if (!methods.unfenceable().isEmpty()) {

@@ -7,6 +7,7 @@ import javax.sql.DataSource;
 
 import io.quorumlock.jdbc.node.JdbcLeaseNode;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.store.UnusedStoreProbe;
 import io.quorumlock.spring.boot.OptionalLibrary;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.util.ClassUtils;
 
@@ -31,9 +33,10 @@ import org.springframework.util.ClassUtils;
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties(JdbcLockProperties.class)
 @Lazy
+@Import(FormerBeanNames.class)
 public final class OtherDatabaseAutoConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.lockOtherDatabases")
 	UnusedStoreProbe.Finder lockOtherDatabases(ConfigurableListableBeanFactory beans, ObjectProvider<DatabaseNode> node,
 			JdbcLockProperties properties) {
 		return () -> {

@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.jdbc;
 
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
@@ -16,6 +17,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.sql.init.dependency.DependsOnDatabaseInitialization;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
@@ -30,13 +32,14 @@ import org.springframework.util.ClassUtils;
 @Conditional(OnSingleLockDatabase.class)
 @EnableConfigurationProperties({ LockProperties.class, JdbcLockProperties.class, PortableLockProperties.class })
 @Lazy
+@Import(FormerBeanNames.class)
 public final class PortableLockAutoConfiguration {
 
 	/**
 	 * The node. It waits for Flyway and similar tools, which may create its table, and
 	 * must not find it in a new schema.
 	 */
-	@Bean
+	@Bean("io.quorumlock.lockPortableNode")
 	@DependsOnDatabaseInitialization
 	StoreConnector lockPortableNode(ConfigurableListableBeanFactory beans, Environment environment,
 			JdbcLockProperties jdbc, PortableLockProperties portable, LockSettings settings) {

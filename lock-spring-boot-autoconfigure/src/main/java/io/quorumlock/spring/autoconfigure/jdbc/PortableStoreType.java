@@ -29,7 +29,7 @@ final class PortableStoreType implements StoreType {
 
 	@Override
 	public String beanName() {
-		return "lockPortableNode";
+		return "io.quorumlock.lockPortableNode";
 	}
 
 	@Override

@@ -15,6 +15,7 @@ import io.quorumlock.log.Loggers;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.InvalidLockPropertyException;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.datasource.UnsupportedDataSourceDetector;
@@ -35,6 +36,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.jdbc.EmbeddedDatabaseConnection;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.jdbc.datasource.ConnectionHolder;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
@@ -51,6 +53,7 @@ import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 @Conditional({ OnTransactionsFenced.class, OnAnyDataSource.class })
 @ConditionalOnSingleCandidate(QuorumLockManager.class)
 @EnableConfigurationProperties(JdbcLockProperties.class)
+@Import(FormerBeanNames.class)
 public final class TransactionFenceAutoConfiguration {
 
 	private static final Logger logger = Loggers.get(TransactionFenceAutoConfiguration.class);
@@ -64,7 +67,7 @@ public final class TransactionFenceAutoConfiguration {
 	private static final String WITHOUT_FENCE = "Set 'lock.fence-transactions' to false, and compare the fencing "
 			+ "token in your own statements";
 
-	@Bean
+	@Bean("io.quorumlock.lockTransactionFence")
 	TransactionFence lockTransactionFence(JdbcLockProperties jdbc, LockProperties properties,
 			ConfigurableListableBeanFactory beans, ObjectProvider<DatabaseNode> store,
 			ObjectProvider<QuorumLockManager> manager, ObjectProvider<TimeSource> time) {
@@ -85,7 +88,7 @@ public final class TransactionFenceAutoConfiguration {
 		return transactions;
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockFenceCleanup")
 	FenceCleanupLifecycle lockFenceCleanup(TransactionFence lockTransactionFence,
 			ObjectProvider<QuorumLockManager> manager) {
 		return new FenceCleanupLifecycle(lockTransactionFence.cleanup(), manager);
@@ -102,7 +105,7 @@ public final class TransactionFenceAutoConfiguration {
 	/**
 	 * Creates the fence tables at startup, so that a missing privilege is noticed early.
 	 */
-	@Bean
+	@Bean("io.quorumlock.lockFenceTables")
 	@ConditionalOnSetting(value = "lock.fence-transactions", missing = false)
 	SmartInitializingSingleton lockFenceTables(TransactionFence fence, ConfigurableListableBeanFactory beans) {
 		return () -> {

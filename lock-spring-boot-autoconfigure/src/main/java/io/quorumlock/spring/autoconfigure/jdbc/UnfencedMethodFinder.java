@@ -65,7 +65,7 @@ final class UnfencedMethodFinder {
 			this.fenceable.add(method);
 		}
 		// If there is a fence, it reports the transactions that it has to leave out
-		else if (!this.beans.containsBean("lockTransactionFence")) {
+		else if (!this.beans.containsBean("io.quorumlock.lockTransactionFence")) {
 			(new DataSourceBeans(this.beans).isEmpty() ? this.unfenceable : this.fenceable).add(method);
 		}
 	}

@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure.mongodb;
 
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.ConditionalOnStore;
@@ -14,6 +15,7 @@ import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -29,9 +31,10 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnStore(MongoStoreType.class)
 @EnableConfigurationProperties({ LockProperties.class, MongoLockProperties.class })
 @Lazy
+@Import(FormerBeanNames.class)
 public final class MongoLockAutoConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.lockMongoNodes")
 	StoreConnector lockMongoNodes(ConfigurableListableBeanFactory beans, LockProperties properties,
 			MongoLockProperties mongo, LockSettings settings) {
 		ClassLoader loader = beans.getBeanClassLoader();

@@ -43,7 +43,7 @@ final class MongoStoreType implements StoreType {
 
 	@Override
 	public String beanName() {
-		return "lockMongoNodes";
+		return "io.quorumlock.lockMongoNodes";
 	}
 
 	@Override

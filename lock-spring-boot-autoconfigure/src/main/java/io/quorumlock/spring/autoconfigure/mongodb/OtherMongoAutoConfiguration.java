@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.mongodb;
 import java.util.List;
 
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
@@ -17,6 +18,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 
 /**
@@ -29,9 +31,10 @@ import org.springframework.context.annotation.Lazy;
 @ConditionalOnSetting(value = "lock.enabled", missing = true)
 @EnableConfigurationProperties({ LockProperties.class, MongoLockProperties.class })
 @Lazy
+@Import(FormerBeanNames.class)
 public final class OtherMongoAutoConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.lockOtherMongo")
 	UnusedStoreProbe.Finder lockOtherMongo(ConfigurableListableBeanFactory beans, LockProperties properties,
 			MongoLockProperties mongo, ObjectProvider<LockSettings> settings, ObjectProvider<TimeSource> time) {
 		return () -> {

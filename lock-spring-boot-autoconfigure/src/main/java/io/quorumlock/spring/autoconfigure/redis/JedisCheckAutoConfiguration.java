@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.redis;
 import java.util.Arrays;
 
 import io.quorumlock.log.Loggers;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import org.slf4j.Logger;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -10,6 +11,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
@@ -18,11 +20,12 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration
 @ConditionalOnClass(name = "redis.clients.jedis.Jedis")
+@Import(FormerBeanNames.class)
 public final class JedisCheckAutoConfiguration {
 
 	private static final Logger logger = Loggers.get(JedisCheckAutoConfiguration.class);
 
-	@Bean
+	@Bean("io.quorumlock.lockJedisCheck")
 	SmartInitializingSingleton lockJedisCheck(ConfigurableListableBeanFactory beans, Environment environment) {
 		return () -> {
 			if (!environment.containsProperty("spring.data.redis.client-type") && hasBootsLettuceFactory(beans)) {

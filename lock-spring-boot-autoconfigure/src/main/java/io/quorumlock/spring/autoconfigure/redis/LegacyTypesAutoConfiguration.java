@@ -3,6 +3,7 @@ package io.quorumlock.spring.autoconfigure.redis;
 import java.util.Objects;
 
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.boot.BeanNames;
 
 import org.springframework.beans.factory.ListableBeanFactory;
@@ -14,6 +15,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.ConfigurationCondition;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
@@ -26,9 +28,10 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @Conditional(LegacyTypesAutoConfiguration.OnLegacyBean.class)
 @Lazy
 @SuppressWarnings("deprecation")
+@Import(FormerBeanNames.class)
 public final class LegacyTypesAutoConfiguration {
 
-	@Bean
+	@Bean("io.quorumlock.legacyLockConnectionDetails")
 	@ConditionalOnBean(io.quorumlock.spring.autoconfigure.LockConnectionDetails.class)
 	@ConditionalOnMissingBean
 	LockConnectionDetails legacyLockConnectionDetails(
@@ -40,7 +43,7 @@ public final class LegacyTypesAutoConfiguration {
 			.toList();
 	}
 
-	@Bean
+	@Bean("io.quorumlock.legacyLockCredentialsProvider")
 	@ConditionalOnBean(io.quorumlock.spring.autoconfigure.LockCredentialsProvider.class)
 	@ConditionalOnMissingBean
 	LockCredentialsProvider legacyLockCredentialsProvider(

@@ -7,6 +7,7 @@ import io.lettuce.core.RedisClient;
 import io.quorumlock.redis.client.RedisNodes;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.StoreChoiceAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.ConditionalOnStore;
@@ -30,6 +31,7 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
@@ -46,6 +48,7 @@ import org.springframework.data.redis.connection.RedisConnectionFactory;
 @ConditionalOnStore(RedisStoreType.class)
 @EnableConfigurationProperties({ LockProperties.class, RedisLockProperties.class })
 @Lazy
+@Import(FormerBeanNames.class)
 public final class RedisLockAutoConfiguration {
 
 	/**
@@ -55,14 +58,14 @@ public final class RedisLockAutoConfiguration {
 	 */
 	private static final LockConnectionDetails NO_SERVERS = List::of;
 
-	@Bean
+	@Bean("io.quorumlock.lockConnectionDetails")
 	@ConditionalOnMissingBean
 	LockConnectionDetails lockConnectionDetails(LockProperties properties, RedisLockProperties redis,
 			ObjectProvider<LockNodeConnectionDetails> services, ObjectProvider<SslBundles> bundles) {
 		return details(properties, redis, services, bundles, () -> null);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockRedisNodes")
 	StoreConnector lockRedisNodes(LockConnectionDetails details, RedisLockProperties redis, LockSettings settings,
 			CallbackThreads callbacks, ObjectProvider<LockCredentialsProvider> credentials,
 			ConfigurableListableBeanFactory beans) {
@@ -103,7 +106,7 @@ public final class RedisLockAutoConfiguration {
 	@ConditionalOnClass(RedisConnectionFactory.class)
 	static class DataRedisConfiguration {
 
-		@Bean
+		@Bean("io.quorumlock.lockConnectionDetails")
 		@ConditionalOnMissingBean
 		LockConnectionDetails lockConnectionDetails(LockProperties properties, RedisLockProperties redis,
 				ObjectProvider<LockNodeConnectionDetails> services, ObjectProvider<SslBundles> bundles,

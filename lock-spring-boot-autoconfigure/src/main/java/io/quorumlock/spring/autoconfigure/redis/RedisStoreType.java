@@ -49,7 +49,7 @@ final class RedisStoreType implements StoreType {
 
 	@Override
 	public String beanName() {
-		return "lockRedisNodes";
+		return "io.quorumlock.lockRedisNodes";
 	}
 
 	@Override

@@ -60,7 +60,8 @@ public enum LockUsage {
 	 * locks, ShedLock's annotations, and lazy beans that ask for the library's API.
 	 */
 	static boolean isKnown(ConfigurableListableBeanFactory beans) {
-		return beans.containsLocalBean("shedLockScheduledTasks") || !AnnotatedBeans.definedIn(beans).names().isEmpty()
+		return beans.containsLocalBean("io.quorumlock.shedLockScheduledTasks")
+				|| !AnnotatedBeans.definedIn(beans).names().isEmpty()
 				|| anyBean(beans, (name, type) -> isOfApplication(beans, name) && usesApi(beans, name, type));
 	}
 
@@ -113,7 +114,8 @@ public enum LockUsage {
 	 * of the lock manager.
 	 */
 	public static boolean isReplacedByTest(ConfigurableListableBeanFactory beans) {
-		return beans.containsBean("testLocks") || beans.containsBean("lockManagerWithoutStore");
+		return beans.containsBean("io.quorumlock.testLocks")
+				|| beans.containsBean("io.quorumlock.lockManagerWithoutStore");
 	}
 
 	private static boolean anyBean(ConfigurableListableBeanFactory beans, BiPredicate<String, Class<?>> test) {

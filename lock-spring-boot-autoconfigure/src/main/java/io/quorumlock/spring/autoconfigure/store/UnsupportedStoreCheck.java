@@ -16,7 +16,7 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  */
 public final class UnsupportedStoreCheck {
 
-	private static final String DATABASE = "lockDatabaseNode";
+	private static final String DATABASE = "io.quorumlock.lockDatabaseNode";
 
 	private UnsupportedStoreCheck() {
 	}

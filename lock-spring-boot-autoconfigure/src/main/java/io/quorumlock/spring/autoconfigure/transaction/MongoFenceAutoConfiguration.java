@@ -8,6 +8,7 @@ import io.quorumlock.mongodb.store.MongoFence;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
+import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
@@ -25,6 +26,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.task.SimpleAsyncTaskExecutor;
 import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.dao.PermissionDeniedDataAccessException;
@@ -42,6 +44,7 @@ import org.springframework.data.mongodb.MongoTransactionManager;
 @ConditionalOnSetting(value = "lock.fence-transactions", missing = false)
 @ConditionalOnSingleCandidate(QuorumLockManager.class)
 @EnableConfigurationProperties(LockProperties.class)
+@Import(FormerBeanNames.class)
 public final class MongoFenceAutoConfiguration {
 
 	private static final Logger logger = Loggers.get(MongoFenceAutoConfiguration.class);
@@ -57,17 +60,17 @@ public final class MongoFenceAutoConfiguration {
 	public MongoFenceAutoConfiguration() {
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockMongoFenceRegistrar")
 	static MongoFenceRegistrar lockMongoFenceRegistrar(ObjectProvider<MongoTransactionFence> fence) {
 		return new MongoFenceRegistrar(fence);
 	}
 
-	@Bean
+	@Bean("io.quorumlock.lockMongoTransactionFence")
 	MongoTransactionFence lockMongoTransactionFence(ObjectProvider<QuorumLockManager> manager,
 			ObjectProvider<TimeSource> time, LockProperties properties, BeanFactory beans) {
 		// An application that also has a DataSource may have set the property only for
 		// that, in a version that did not fence MongoDB
-		boolean isRequired = !beans.containsBean("lockTransactionFence");
+		boolean isRequired = !beans.containsBean("io.quorumlock.lockTransactionFence");
 		MongoTransactionFence transactions = new MongoTransactionFence(SystemTimeSource.unlessDefined(time),
 				(lock) -> manager.getObject().engine().settings().fullNames(lock),
 				(task) -> manager.getObject().engine().timers().schedule(TIMEOUT.toNanos(), task)::cancel, isRequired,
@@ -80,7 +83,7 @@ public final class MongoFenceAutoConfiguration {
 	 * Creates the fence collections at startup, so that an obstacle is noticed early. It
 	 * uses another thread, because the driver waits long for a server that is down.
 	 */
-	@Bean
+	@Bean("io.quorumlock.lockMongoFenceCollections")
 	SmartInitializingSingleton lockMongoFenceCollections(MongoTransactionFence fence, ListableBeanFactory beans) {
 		SimpleAsyncTaskExecutor threads = new SimpleAsyncTaskExecutor("lock-fence-");
 		threads.setDaemon(true);

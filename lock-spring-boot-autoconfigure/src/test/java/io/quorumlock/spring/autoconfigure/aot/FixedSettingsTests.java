@@ -86,7 +86,7 @@ class FixedSettingsTests {
 			context.setClassLoader(loader);
 			context.register(LockAutoConfiguration.class);
 			context.refreshForAotProcessing(new RuntimeHints());
-			assertThat(context.containsBeanDefinition("lockNodes")).isTrue();
+			assertThat(context.containsBeanDefinition("io.quorumlock.lockNodes")).isTrue();
 			FixedSettings settings = new FixedSettings(context.getBeanFactory(), context.getEnvironment());
 			assertThat(settings.built()).isEqualTo(settings.wanted());
 		}
@@ -105,7 +105,7 @@ class FixedSettingsTests {
 			properties(run).applyTo(context.getEnvironment());
 			FixedSettingsCheck.register(context.getBeanFactory(), built);
 			context.getBeanFactory()
-				.getBean("lockFixedSettingsCheck", BeanFactoryPostProcessor.class)
+				.getBean("io.quorumlock.lockFixedSettingsCheck", BeanFactoryPostProcessor.class)
 				.postProcessBeanFactory(context.getBeanFactory());
 		}
 	}

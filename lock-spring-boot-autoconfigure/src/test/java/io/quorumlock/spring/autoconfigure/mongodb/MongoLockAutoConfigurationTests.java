@@ -49,7 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("gate")
 class MongoLockAutoConfigurationTests {
 
-	private static final String NODES = "lockMongoNodes";
+	private static final String NODES = "io.quorumlock.lockMongoNodes";
 
 	private static final String HOST = "127.0.0.1:" + FreePorts.next();
 

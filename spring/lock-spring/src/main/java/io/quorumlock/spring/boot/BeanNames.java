@@ -2,9 +2,13 @@ package io.quorumlock.spring.boot;
 
 import java.util.List;
 
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.core.SimpleAliasRegistry;
 import org.springframework.util.ClassUtils;
 
 /** Finds beans of a type that the application may lack, without creating any bean. */
@@ -22,6 +26,20 @@ public final class BeanNames {
 		catch (ClassNotFoundException | LinkageError ex) {
 			return List.of();
 		}
+	}
+
+	/**
+	 * Returns the name under which a bean is registered. The name of one of the library's
+	 * beans is only an alias if the application has replaced that bean by its former
+	 * name.
+	 */
+	public static String canonical(BeanFactory beans, String name) {
+		return (beans instanceof SimpleAliasRegistry aliases) ? aliases.canonicalName(name) : name;
+	}
+
+	/** Returns the singleton with this name or alias, if it has been created. */
+	public static @Nullable Object singleton(ConfigurableListableBeanFactory beans, String name) {
+		return beans.getSingleton(canonical(beans, name));
 	}
 
 	/** Returns whether this context itself has a bean of a type. */

@@ -88,6 +88,10 @@ public enum ForeignField {
 	/** The servers of a Lettuce factory. No getter returns a master with its replicas. */
 	LETTUCE_SERVERS("configuration", "org.springframework.data.redis.connection.lettuce.LettuceConnectionFactory"),
 
+	/** The beans that a test overrides. */
+	TEST_OVERRIDES("beanOverrideHandlers",
+			"org.springframework.test.context.bean.override.BeanOverrideBeanFactoryPostProcessor"),
+
 	/** The target of datasource-proxy. */
 	DATASOURCE_PROXY_TARGET("dataSource", "net.ttddyy.dsproxy.support.ProxyDataSource"),
 
@@ -256,6 +260,8 @@ public enum ForeignField {
 				"There is no warning if a Redis cache is written only after the lock is released";
 			case LETTUCE_SERVERS -> "Unless 'lock.nodes' is set, the locks may be on localhost instead of the server "
 					+ "of a LettuceConnectionFactory, and may ignore its TLS settings and credentials";
+			case TEST_OVERRIDES -> "A test can override a bean of this library only by its type, or by its name with "
+					+ "the prefix 'io.quorumlock.'";
 			case C3P0_CLOSED -> "The locks stay in the previous database if the application replaces its pool";
 			case HIKARI_ENTRY, HIKARI_PHYSICAL, HIKARI_POOL, HIKARI_CONFIG, TOMCAT_ENTRY, TOMCAT_POOL, DBCP2_POOL,
 					C3P0_ENTRY, C3P0_PHYSICAL, C3P0_EVENTS, C3P0_LISTENERS, C3P0_POOL, C3P0_RESOURCES, DRUID_ENTRY,

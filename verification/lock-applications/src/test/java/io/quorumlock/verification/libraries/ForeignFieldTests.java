@@ -50,6 +50,7 @@ class ForeignFieldTests {
 			case MONGO_REACTIVE_CLIENT -> "MongoClient";
 			case MONGO_DATABASE -> "String";
 			case LETTUCE_SERVERS -> "RedisConfiguration";
+			case TEST_OVERRIDES -> "Set";
 			case HIKARI_STATE -> "int";
 			case C3P0_CLOSED, REDIS_CACHE_ASYNCHRONOUS -> "boolean";
 			case DATASOURCE_PROXY_TARGET -> "DataSource";

@@ -56,6 +56,16 @@ class LockRegistryAutoConfigurationTests {
 	}
 
 	@Test
+	void formerNameIsAnAliasUnlessTheApplicationUsesIt() {
+		ApplicationContextRunner locking = this.runner.withBean(LockManager.class, () -> mock());
+		locking.run((context) -> assertThat(context).getBean("quorumLockRegistry").isInstanceOf(LockRegistry.class));
+		locking.withBean("quorumLockRegistry", String.class, () -> "own").run((context) -> {
+			assertThat(context).hasSingleBean(LockRegistry.class);
+			assertThat(context).getBean("quorumLockRegistry").isEqualTo("own");
+		});
+	}
+
+	@Test
 	void backsOffWithoutALockManager() {
 		this.runner.withPropertyValues("lock.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(LockRegistry.class));

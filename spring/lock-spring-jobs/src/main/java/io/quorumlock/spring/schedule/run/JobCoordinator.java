@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import io.quorumlock.LockName;
 import io.quorumlock.internal.LeaseScope;
 import io.quorumlock.job.Jobs;
+import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.method.call.BeanMethod;
 import io.quorumlock.spring.method.call.MethodCall;
@@ -72,10 +73,10 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 		SmartLifecycle, DisposableBean {
 
 	/** The name of the coordinator's bean. */
-	public static final String BEAN_NAME = "lockScheduledRuns";
+	public static final String BEAN_NAME = "io.quorumlock.lockScheduledRuns";
 
 	/** The name of the {@link Jobs} bean. */
-	public static final String JOBS_BEAN_NAME = "lockJobs";
+	public static final String JOBS_BEAN_NAME = "io.quorumlock.lockJobs";
 
 	private static final Duration REGISTER_RETRY = Duration.ofSeconds(5);
 
@@ -319,7 +320,7 @@ public final class JobCoordinator implements SmartInitializingSingleton, Applica
 	 */
 	public static Set<String> usersOfJobs(ConfigurableListableBeanFactory beans) {
 		Set<String> users = new HashSet<>();
-		addUsers(JOBS_BEAN_NAME, beans, users);
+		addUsers(BeanNames.canonical(beans, JOBS_BEAN_NAME), beans, users);
 		return users;
 	}
 

@@ -8,7 +8,7 @@ import org.springframework.scheduling.annotation.SchedulingConfigurer;
 /** Gives access to Spring's scheduler after the application has configured it. */
 public final class LastConfigurer {
 
-	private static final String NAME = "lockSchedulingConfigurer";
+	private static final String NAME = "io.quorumlock.lockSchedulingConfigurer";
 
 	private LastConfigurer() {
 	}

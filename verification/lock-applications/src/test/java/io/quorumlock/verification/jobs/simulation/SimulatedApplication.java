@@ -90,7 +90,7 @@ class SimulatedApplication {
 		AnnotationConfigApplicationContext context = emptyContext(Map.of("lock.enabled", Boolean.toString(locks)));
 		Set<String> omitted = new HashSet<>(List.of(context.getBeanDefinitionNames()));
 		// These have real threads
-		omitted.addAll(List.of("lockEventPublisher", "lockCallbacks"));
+		omitted.addAll(List.of("io.quorumlock.lockEventPublisher", "io.quorumlock.lockCallbacks"));
 		context.register(SimulatedApplication.class);
 		ConfigurationClassPostProcessor reader = new ConfigurationClassPostProcessor();
 		reader.setEnvironment(context.getEnvironment());

@@ -1,0 +1,277 @@
+package io.quorumlock.spring.autoconfigure;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+import io.quorumlock.LockName;
+import io.quorumlock.LockNotAcquiredException;
+import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.spring.fake.FakeLeaderElection;
+import io.quorumlock.spring.fake.FakeLockManager;
+import io.quorumlock.testkit.TestTimeouts;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import reactor.core.publisher.Mono;
+
+import org.springframework.beans.BeanWrapper;
+import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.autoconfigure.AutoConfigureOrder;
+import org.springframework.boot.http.converter.autoconfigure.HttpMessageConvertersAutoConfiguration;
+import org.springframework.boot.jackson.autoconfigure.JacksonAutoConfiguration;
+import org.springframework.boot.test.context.runner.ReactiveWebApplicationContextRunner;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
+import org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConfiguration;
+import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
+import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+import org.springframework.http.HttpStatus;
+import org.springframework.http.MediaType;
+import org.springframework.http.ProblemDetail;
+import org.springframework.http.ResponseEntity;
+import org.springframework.http.converter.HttpMessageConverter;
+import org.springframework.http.server.ServerHttpRequest;
+import org.springframework.http.server.ServerHttpResponse;
+import org.springframework.test.web.reactive.server.WebTestClient;
+import org.springframework.test.web.reactive.server.WebTestClient.ResponseSpec;
+import org.springframework.test.web.servlet.client.MockMvcWebTestClient;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.bind.annotation.ControllerAdvice;
+import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.ResponseStatus;
+import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.server.WebExceptionHandler;
+import org.springframework.web.servlet.HandlerExceptionResolver;
+import org.springframework.web.servlet.ModelAndView;
+import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.servlet.mvc.method.annotation.ExceptionHandlerExceptionResolver;
+import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
+
+/**
+ * Tests that the library answers only what the application has left unhandled. The
+ * application's handlers come from auto-configurations that run after the library's.
+ */
+class HandlerPrecedenceTests {
+
+	@ParameterizedTest
+	@EnumSource
+	void unhandledExceptionIsAnswered(Stack stack) {
+		stack.run((client) -> {
+			for (String path : List.of("/taken", "/later", "/wrapped")) {
+				get(client, path).expectStatus()
+					.isEqualTo(409)
+					.expectHeader()
+					.valueEquals("Retry-After", "1")
+					.expectHeader()
+					.contentType(MediaType.APPLICATION_PROBLEM_JSON)
+					.expectBody()
+					.jsonPath("$.detail")
+					.isEqualTo("The resource is locked. Try again later.");
+			}
+		});
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void adviceComesFirst(Stack stack) {
+		stack.run(HandlerPrecedenceTests::assertHandlesOnlyTakenLocks, WithAdvice.class);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void handlerBeanComesFirst(Stack stack) {
+		stack.run(HandlerPrecedenceTests::assertHandlesOnlyTakenLocks, WithHandlerBeans.class);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void statusOfAWrappingExceptionComesFirst(Stack stack) {
+		stack.run((client) -> List.of("/status", "/annotated")
+			.forEach((path) -> get(client, path).expectStatus().isEqualTo(423)));
+	}
+
+	@Test
+	void responseBodyAdviceSeesTheAnswer() {
+		Stack.MVC.run((client) -> get(client, "/taken").expectBody().jsonPath("$.title").isEqualTo("Advised"),
+				WithBodyAdvice.class);
+	}
+
+	@Test
+	void lastResortOfSpringComesAfterTheLibrary() {
+		Stack.MVC.run(HandlerPrecedenceTests::assertHandlesOnlyTakenLocks, WithAdvice.class, WithLastResort.class);
+	}
+
+	private static void assertHandlesOnlyTakenLocks(WebTestClient client) {
+		get(client, "/taken").expectStatus().isEqualTo(423);
+		get(client, "/later").expectStatus().isEqualTo(423);
+		get(client, "/unavailable").expectStatus().isEqualTo(503);
+	}
+
+	private static ResponseSpec get(WebTestClient client, String path) {
+		return client.mutate().responseTimeout(TestTimeouts.LIMIT).build().get().uri(path).exchange();
+	}
+
+	private static LockNotAcquiredException taken() {
+		return new LockNotAcquiredException(LockName.of("orders"), Duration.ZERO);
+	}
+
+	enum Stack {
+
+		MVC, WEBFLUX;
+
+		void run(Consumer<WebTestClient> test, Class<?>... modules) {
+			if (this == MVC) {
+				new WebApplicationContextRunner().withUserConfiguration(Application.class)
+					.withConfiguration(AutoConfigurations.of(DispatcherServletAutoConfiguration.class,
+							JacksonAutoConfiguration.class, HttpMessageConvertersAutoConfiguration.class,
+							WebMvcAutoConfiguration.class, LockAutoConfiguration.class))
+					.withConfiguration(AutoConfigurations.of(modules))
+					.run((context) -> test.accept(MockMvcWebTestClient.bindToApplicationContext(context).build()));
+				return;
+			}
+			new ReactiveWebApplicationContextRunner().withUserConfiguration(Application.class)
+				.withConfiguration(AutoConfigurations.of(WebFluxAutoConfiguration.class,
+						ErrorWebFluxAutoConfiguration.class, LockAutoConfiguration.class))
+				.withConfiguration(AutoConfigurations.of(modules))
+				.run((context) -> test.accept(WebTestClient.bindToApplicationContext(context).build()));
+		}
+
+	}
+
+	@Import({ FakeLockManager.class, FakeLeaderElection.class, Orders.class })
+	static class Application {
+
+	}
+
+	@RestController
+	static class Orders {
+
+		@GetMapping("/taken")
+		String now() {
+			throw taken();
+		}
+
+		@GetMapping("/later")
+		Mono<String> later() {
+			return Mono.error(taken());
+		}
+
+		@GetMapping("/wrapped")
+		String wrapped() {
+			throw new IllegalStateException(taken());
+		}
+
+		@GetMapping("/status")
+		String status() {
+			throw new ResponseStatusException(HttpStatus.LOCKED, "Somebody is editing the order", taken());
+		}
+
+		@GetMapping("/annotated")
+		String annotated() {
+			throw new OrderLockedException();
+		}
+
+		@GetMapping("/unavailable")
+		String unavailable() {
+			throw new QuorumUnavailableException(LockName.of("orders"), Duration.ZERO, 2, List.of());
+		}
+
+	}
+
+	@ResponseStatus(HttpStatus.LOCKED)
+	@SuppressWarnings("serial")
+	static class OrderLockedException extends RuntimeException {
+
+		OrderLockedException() {
+			super(taken());
+		}
+
+	}
+
+	@AutoConfigureOrder(Ordered.LOWEST_PRECEDENCE)
+	@Import(Advice.class)
+	static class WithAdvice {
+
+	}
+
+	@ControllerAdvice
+	static class Advice {
+
+		@ExceptionHandler
+		ResponseEntity<Void> handle(LockNotAcquiredException ex) {
+			return ResponseEntity.status(423).build();
+		}
+
+	}
+
+	@AutoConfigureOrder(1)
+	static class WithHandlerBeans {
+
+		@Bean
+		HandlerExceptionResolver resolver() {
+			return (request, response, handler, ex) -> {
+				if (!(ex instanceof LockNotAcquiredException)) {
+					return null;
+				}
+				response.setStatus(423);
+				return new ModelAndView();
+			};
+		}
+
+		@Bean
+		@Order(-2)
+		WebExceptionHandler handler() {
+			return (exchange, ex) -> {
+				if (!(ex instanceof LockNotAcquiredException)) {
+					return Mono.error(ex);
+				}
+				exchange.getResponse().setStatusCode(HttpStatus.LOCKED);
+				return exchange.getResponse().setComplete();
+			};
+		}
+
+	}
+
+	@ControllerAdvice
+	static class WithBodyAdvice implements ResponseBodyAdvice<Object> {
+
+		@Override
+		public boolean supports(MethodParameter returnType, Class<? extends HttpMessageConverter<?>> converter) {
+			return true;
+		}
+
+		@Override
+		public Object beforeBodyWrite(Object body, MethodParameter returnType, MediaType contentType,
+				Class<? extends HttpMessageConverter<?>> converter, ServerHttpRequest request,
+				ServerHttpResponse response) {
+			((ProblemDetail) body).setTitle("Advised");
+			return body;
+		}
+
+	}
+
+	/** Lets Spring Framework 7.1 render every exception. Earlier versions cannot. */
+	static class WithLastResort implements WebMvcConfigurer {
+
+		@Override
+		public void extendHandlerExceptionResolvers(List<HandlerExceptionResolver> resolvers) {
+			if (ClassUtils.isPresent("org.springframework.web.method.annotation.ProblemDetailExceptionHandler", null)) {
+				ExceptionHandlerExceptionResolver standard = (ExceptionHandlerExceptionResolver) resolvers.get(0);
+				BeanWrapper properties = new BeanWrapperImpl(standard);
+				properties.setPropertyValue("renderUnhandledExceptionsAsProblemDetails", true);
+				standard.afterPropertiesSet();
+			}
+		}
+
+	}
+
+}
