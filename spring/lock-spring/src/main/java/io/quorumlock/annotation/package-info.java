@@ -43,11 +43,11 @@
  * Resilience4j annotation, also change those above it in the list, so that they keep
  * their order among themselves.
  * <p>
- * {@code @Async} and the {@code @Retryable} of Spring Framework 7 always run outside the
- * lock, whatever {@code lock.advisor-order} says. With {@code @Async}, the returned
- * future fails if the lock stays taken. To use that {@code @Retryable} inside the lock,
- * put it on a method of another bean, and call that method from the locked method. With
- * {@code @Cacheable}, the result of a skipped call is not cached.
+ * With proxies, {@code @Async} and the {@code @Retryable} of Spring Framework 7 run
+ * outside the lock, whatever {@code lock.advisor-order} says. With {@code @Async}, the
+ * returned future fails if the lock stays taken. To use that {@code @Retryable} inside
+ * the lock, put it on a method of another bean, and call that method from the locked
+ * method. With {@code @Cacheable}, the result of a skipped call is not cached.
  * <p>
  * If a method with {@code @DistributedLock} or {@code @LeaderOnly} returns a
  * {@code CompletableFuture}, three annotations of Resilience4j do not work inside the
