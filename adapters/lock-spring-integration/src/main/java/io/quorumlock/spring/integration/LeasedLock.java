@@ -89,8 +89,7 @@ final class LeasedLock implements DistributedLock {
 		}
 		catch (ConcurrentModificationException ex) {
 			// A former holder gets 'false', as from Spring's own registries. The forms
-			// with
-			// a time throw instead, because a loop that repeats them would never end.
+			// with a time throw instead, or a loop that repeats them would never end.
 			if (isNested) {
 				return false;
 			}

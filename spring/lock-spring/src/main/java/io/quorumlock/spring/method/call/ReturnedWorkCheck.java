@@ -82,9 +82,8 @@ public final class ReturnedWorkCheck {
 	private static Optional<String> inside(LeasedMethod method, ResolvableType outer) {
 		ResolvableType type = outer;
 		for (int depth = 0; depth < MAX_DEPTH && type != ResolvableType.NONE; depth++) {
-			// Spring MVC runs the body of a response. A function in any other container
-			// is
-			// data, such as a task that the method has claimed from a queue.
+			// Spring MVC runs the body of a response. A function in any other
+			// container is data, such as a task that was claimed from a queue.
 			boolean isBody = ENTITY.include(type.toClass());
 			type = content(type);
 			ReturnedWork kind = ReturnedWork.of(type.toClass());
