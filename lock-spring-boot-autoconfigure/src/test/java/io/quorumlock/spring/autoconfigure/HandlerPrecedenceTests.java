@@ -117,7 +117,7 @@ class HandlerPrecedenceTests {
 	}
 
 	private static ResponseSpec get(WebTestClient client, String path) {
-		return client.mutate().responseTimeout(TestTimeouts.LIMIT).build().get().uri(path).exchange();
+		return client.get().uri(path).exchange();
 	}
 
 	private static LockNotAcquiredException taken() {
@@ -135,14 +135,20 @@ class HandlerPrecedenceTests {
 							JacksonAutoConfiguration.class, HttpMessageConvertersAutoConfiguration.class,
 							WebMvcAutoConfiguration.class, LockAutoConfiguration.class))
 					.withConfiguration(AutoConfigurations.of(modules))
-					.run((context) -> test.accept(MockMvcWebTestClient.bindToApplicationContext(context).build()));
+					.run((context) -> test.accept(MockMvcWebTestClient.bindToApplicationContext(context)
+						.configureClient()
+						.responseTimeout(TestTimeouts.LIMIT)
+						.build()));
 				return;
 			}
 			new ReactiveWebApplicationContextRunner().withUserConfiguration(Application.class)
 				.withConfiguration(AutoConfigurations.of(WebFluxAutoConfiguration.class,
 						ErrorWebFluxAutoConfiguration.class, LockAutoConfiguration.class))
 				.withConfiguration(AutoConfigurations.of(modules))
-				.run((context) -> test.accept(WebTestClient.bindToApplicationContext(context).build()));
+				.run((context) -> test.accept(WebTestClient.bindToApplicationContext(context)
+					.configureClient()
+					.responseTimeout(TestTimeouts.LIMIT)
+					.build()));
 		}
 
 	}
