@@ -52,6 +52,7 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 		Quartz.registerHints(hints, classLoader);
 		WorkDecorators.registerHints(hints, classLoader);
 		ForeignField.REDIS_CACHE_ASYNCHRONOUS.registerHint(hints, classLoader);
+		ForeignField.TEST_OVERRIDES.registerHint(hints, classLoader);
 		// These types are referred to by name, because the application may have no JDBC.
 		hints.proxies()
 			.registerJdkProxy(

@@ -123,7 +123,7 @@ final class DatabaseStoreType implements StoreType {
 		hints.resources().registerPattern("io/quorumlock/jdbc/*.sql");
 		for (String name : List.of(R2dbcDatabase.FACTORY, R2dbcDatabase.OPTIONS, MissingFenceAutoConfiguration.ANY,
 				MissingFenceAutoConfiguration.MONGODB, MissingFenceAutoConfiguration.REACTIVE,
-				"org.mariadb.jdbc.Connection")) {
+				"org.mariadb.jdbc.Connection", "org.postgresql.PGConnection")) {
 			hints.reflection().registerTypeIfPresent(loader, name);
 		}
 		FenceObstacleFinder.DRIVERS.forEach((name) -> hints.reflection().registerTypeIfPresent(loader, name));
