@@ -48,6 +48,10 @@ final class MemoryNode implements LeaseNode, NodeState {
 		this.time = time;
 	}
 
+	boolean isDown() {
+		return this.down;
+	}
+
 	void setDown(boolean down) {
 		this.down = down;
 	}

@@ -122,6 +122,7 @@ public final class TestLocks implements AutoCloseable {
 			.toList();
 		VirtualEntropy entropy = new VirtualEntropy();
 		LockEngine engine = engine(settings, entropy);
+		this.time.advanceWhile(new JobRetries(engine, this.nodes)::arePending);
 		this.lockManager = new QuorumLockManager(engine, this.effects.callbacks(),
 				new VirtualWaiter(this.time, engine, this.jobs), policy);
 		this.leaderElection = new QuorumLeaderElection(this.lockManager,

@@ -41,6 +41,8 @@ final class VirtualTime implements Ticker, Timers {
 
 	private boolean working;
 
+	private BooleanSupplier mustGoOn = () -> false;
+
 	@Override
 	public long nanos() {
 		return this.now;
@@ -76,6 +78,11 @@ final class VirtualTime implements Ticker, Timers {
 	@Override
 	public boolean inThread() {
 		return this.lock.isHeldByCurrentThread() && this.working;
+	}
+
+	/** Lets the clocks advance by themselves for as long as a condition holds. */
+	void advanceWhile(BooleanSupplier condition) {
+		exclusively(() -> this.mustGoOn = condition);
 	}
 
 	/** Advances the clocks, and runs each task when it is due. */
@@ -147,7 +154,8 @@ final class VirtualTime implements Ticker, Timers {
 	private void workUntil(long until) {
 		this.working = true;
 		try {
-			while (!this.tasks.isEmpty() && this.tasks.first().at() <= until) {
+			while (!this.tasks.isEmpty()
+					&& (this.tasks.first().at() <= Math.max(until, this.now) || this.mustGoOn.getAsBoolean())) {
 				Task next = this.tasks.pollFirst();
 				this.now = Math.max(this.now, next.at());
 				next.action().run();

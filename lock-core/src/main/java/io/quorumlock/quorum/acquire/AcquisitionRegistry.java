@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
+import io.quorumlock.LockName;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.log.WarnOnce;
 import io.quorumlock.quorum.lease.LeaseGroup;
@@ -113,6 +114,11 @@ public final class AcquisitionRegistry implements Acquirer {
 			this.underWay.add(acquisition);
 			acquisition.start(this.nodes.mayBeStale(), votingRounds);
 		}
+	}
+
+	/** Returns the locks of the acquisitions that are under way. */
+	public List<LockName> wanted() {
+		return this.underWay.stream().map(Acquisition::lock).toList();
 	}
 
 	VotingNodes nodes() {

@@ -1,11 +1,13 @@
 package io.quorumlock.quorum.engine;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.LockAccess;
+import io.quorumlock.LockName;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.acquire.AcquisitionStrategy;
@@ -102,6 +104,11 @@ public final class LockEngine {
 	/** Returns the monitor, which answers all queries about locks and nodes. */
 	public LockMonitor monitor() {
 		return this.parts.monitor;
+	}
+
+	/** Returns the locks that are being acquired. Only the engine thread may call it. */
+	public List<LockName> wanted() {
+		return this.parts.acquisitions.wanted();
 	}
 
 	/** Returns the read-write locks of this engine. */

@@ -12,6 +12,7 @@ import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.annotation.LeaderOnly;
 import io.quorumlock.job.Jobs;
 import io.quorumlock.job.ScheduledRun;
+import io.quorumlock.spring.schedule.repository.JobStore;
 import io.quorumlock.test.TestLocks;
 import io.quorumlock.testkit.Await;
 import org.junit.jupiter.api.Test;
@@ -73,6 +74,18 @@ class RunAndWaitTests {
 		assertThat(this.jobs.runAndWait("locked", LIMIT)).isEqualTo(seen.get());
 		assertThat(this.locks.isHeld("locked")).isFalse();
 		this.jobs.resume("locked");
+	}
+
+	@Test
+	void jobGetsItsControlLockAfterAnotherPartOfItHasHadIt() {
+		JobStore store = JobStore.of(this.locks.lockManager().engine().coordination());
+		CompletableFuture<Boolean> first = new CompletableFuture<>();
+		store.locked(List.of("control"), (leases) -> first);
+		CompletableFuture<Boolean> second = store.locked(List.of("control"),
+				(leases) -> CompletableFuture.completedFuture(true));
+		assertThat(second).isNotDone();
+		first.complete(true);
+		assertThat(second.join()).isTrue();
 	}
 
 	@Test
