@@ -2,9 +2,11 @@ package com.example.advice;
 
 import java.io.ByteArrayOutputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -57,11 +59,12 @@ class ReturnedWorkTests {
 			assertWarning("entityOfFuture() returns a CompletableFuture inside its ResponseEntity", UNWRAP);
 			assertWarning("monoOfEntityOfFlux() returns a Flux inside its Mono", UNWRAP);
 			assertWarning("futures() returns a CompletableFuture inside its List", UNWRAP);
+			assertWarning("monos() returns a Mono inside its Map", UNWRAP);
 			assertWarning("inherited() returns a Mono as a type variable", UNWRAP);
 			assertWarning("stream() returns a Stream", "return a List");
 			assertWarning("futureOfStream() returns a Stream inside its CompletableFuture", "return a List");
 			assertWarning("led() returns a Callable", "the call on the leader has ended");
-			assertThat(this.warnings.about(Careless.class)).hasSize(16);
+			assertThat(this.warnings.about(Careless.class)).hasSize(17);
 		});
 	}
 
@@ -207,6 +210,11 @@ class ReturnedWorkTests {
 		}
 
 		@DistributedLock("export")
+		public Map<String, Mono<String>> monos() {
+			return Map.of();
+		}
+
+		@DistributedLock("export")
 		public Stream<String> stream() {
 			return Stream.empty();
 		}
@@ -277,6 +285,10 @@ class ReturnedWorkTests {
 
 		public Supplier<String> getSource() {
 			return null;
+		}
+
+		public Optional<Future<?>> getCurrentTask() {
+			return Optional.empty();
 		}
 
 	}

@@ -3,6 +3,7 @@ package io.quorumlock.spring.method.call;
 import java.lang.reflect.Method;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
@@ -67,16 +68,20 @@ public final class ReturnedWorkCheck {
 		// Of the results of a suspending function, Spring awaits only publishers.
 		boolean isAwaited = suspends ? !STARTED.include(outer) : ReturnStyle.of(method.method()) != ReturnStyle.DIRECT;
 		if (kind == null || (kind == ReturnedWork.ASYNCHRONOUS && isAwaited)) {
-			return inside(method, type);
+			return (kind == null && !ENTITY.include(outer) && mayBeGetter(method)) ? Optional.empty()
+					: inside(method, type);
 		}
-		// A class with @LeaderOnly passes the annotation on to its getters too
-		if (kind == ReturnedWork.FUNCTION && outer != Callable.class
-				&& !AnnotatedElementUtils.hasAnnotation(method.method(), method.annotationType())) {
+		if (kind == ReturnedWork.FUNCTION && outer != Callable.class && mayBeGetter(method)) {
 			return Optional.empty();
 		}
 		boolean isErased = kind == ReturnedWork.ASYNCHRONOUS && !suspends && outer != method.method().getReturnType();
 		return Optional
 			.of(message(method, "returns a " + outer.getSimpleName() + (isErased ? " as a type variable" : ""), kind));
+	}
+
+	/** A class with {@code @LeaderOnly} passes the annotation on to its getters too. */
+	private static boolean mayBeGetter(LeasedMethod method) {
+		return !AnnotatedElementUtils.hasAnnotation(method.method(), method.annotationType());
 	}
 
 	private static Optional<String> inside(LeasedMethod method, ResolvableType outer) {
@@ -103,6 +108,9 @@ public final class ReturnedWorkCheck {
 		}
 		if (ENTITY.include(raw)) {
 			return Entities.bodyType(type);
+		}
+		if (Map.class.isAssignableFrom(raw)) {
+			return type.asMap().getGeneric(1);
 		}
 		for (Class<?> container : List.of(Optional.class, Collection.class, CompletionStage.class)) {
 			if (container.isAssignableFrom(raw)) {
