@@ -9,6 +9,7 @@ s/"spring\.mongodb\./"spring.data.mongodb./g
 s/boot\.health\.contributor/boot.actuate.health/
 s/boot\.web\.server\.(servlet\.context|context)/boot.web.\1/
 s/boot\.(webmvc\.autoconfigure|tomcat\.autoconfigure\.servlet)/boot.autoconfigure.web.servlet/
+s/boot\.webflux\.error/boot.web.reactive.error/
 s/boot\.webflux\.autoconfigure/boot.autoconfigure.web.reactive/
 s/boot\.micrometer\.(metrics|observation)\.autoconfigure/boot.actuate.autoconfigure.\1/
 s/boot\.(jdbc|jackson|transaction|flyway|liquibase|http)(\.converter)?\.autoconfigure/boot.autoconfigure.\1/

@@ -52,8 +52,8 @@ import org.springframework.core.env.Environment;
 		AnnotatedMethodConfiguration.class, ListenerConfiguration.KafkaConfiguration.class,
 		ListenerConfiguration.RabbitConfiguration.class, ListenerConfiguration.JmsConfiguration.class,
 		TransactionConfiguration.class, ObserveConfiguration.class, AuditMetricsConfiguration.class,
-		PropertyChecks.class, LockExceptionHandler.class, TransactionalLockExceptionHandler.class,
-		ServletLockExceptionResolver.class, ReactiveLockExceptionHandler.class, FormerBeanNames.class })
+		PropertyChecks.class, ServletLockAdvice.class, TransactionalServletLockAdvice.class, ReactiveLockAdvice.class,
+		TransactionalReactiveLockAdvice.class, LockAdviceOrder.class, FormerBeanNames.class })
 @ImportRuntimeHints(ListenerRuntimeHints.class)
 public final class LockAutoConfiguration {
 

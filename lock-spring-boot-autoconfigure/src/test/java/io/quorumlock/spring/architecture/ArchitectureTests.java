@@ -36,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.util.StreamUtils;
 
@@ -214,6 +215,18 @@ class ArchitectureTests {
 					.isNotEmpty()
 					.allMatch((name) -> name.matches("io\\.quorumlock\\.\\w+"));
 			});
+	}
+
+	// Spring warns at each start if it cannot load a class that @Import names
+	@Test
+	void importedClassesNeedNoOptionalLibraryToBeLoaded() {
+		assertThat(CLASSES.stream()
+			.filter((type) -> type.isAnnotatedWith(Import.class))
+			.flatMap((type) -> Stream.of(type.getAnnotationOfType(Import.class).value()))
+			.flatMap((imported) -> CLASSES.get(imported).getAllClassesSelfIsAssignableTo().stream())
+			.map(JavaClass::getName)).isNotEmpty()
+			.allMatch((name) -> name
+				.matches("(java|io\\.quorumlock|org\\.springframework\\.(beans|boot|context|core))\\..*"));
 	}
 
 	@Test

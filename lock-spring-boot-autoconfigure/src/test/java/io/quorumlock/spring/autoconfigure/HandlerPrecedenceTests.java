@@ -25,6 +25,7 @@ import org.springframework.boot.test.context.runner.ReactiveWebApplicationContex
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.boot.webflux.autoconfigure.WebFluxAutoConfiguration;
 import org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConfiguration;
+import org.springframework.boot.webflux.error.ErrorWebExceptionHandler;
 import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -39,6 +40,8 @@ import org.springframework.http.ResponseEntity;
 import org.springframework.http.converter.HttpMessageConverter;
 import org.springframework.http.server.ServerHttpRequest;
 import org.springframework.http.server.ServerHttpResponse;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.test.web.reactive.server.WebTestClient.ResponseSpec;
 import org.springframework.test.web.servlet.client.MockMvcWebTestClient;
@@ -49,12 +52,17 @@ import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.server.ResponseStatusException;
+import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebExceptionHandler;
+import org.springframework.web.server.WebFilter;
+import org.springframework.web.server.WebFilterChain;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
 import org.springframework.web.servlet.mvc.method.annotation.ExceptionHandlerExceptionResolver;
 import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that the library answers only what the application has left unhandled. The
@@ -110,6 +118,32 @@ class HandlerPrecedenceTests {
 		Stack.MVC.run(HandlerPrecedenceTests::assertHandlesOnlyTakenLocks, WithAdvice.class, WithLastResort.class);
 	}
 
+	@Test
+	void filterThatAsksSpringsResolverGetsTheAnswer() {
+		Stack.mvc().run((context) -> {
+			MockHttpServletResponse response = new MockHttpServletResponse();
+			context.getBean("handlerExceptionResolver", HandlerExceptionResolver.class)
+				.resolveException(new MockHttpServletRequest(), response, null, taken());
+			assertThat(response.getStatus()).isEqualTo(409);
+		});
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void keyIsNotTakenForALostConnection(Stack stack) {
+		stack.run((client) -> get(client, "/pipe").expectStatus().isEqualTo(409));
+	}
+
+	@Test
+	void errorPageComesAfterTheLibrary() {
+		Stack.WEBFLUX.run((client) -> get(client, "/taken").expectStatus().isEqualTo(409), WithErrorPage.class);
+	}
+
+	@Test
+	void webFilterSeesTheAnswerInsteadOfAnError() {
+		Stack.WEBFLUX.run((client) -> get(client, "/taken").expectStatus().isEqualTo(409), WithFilter.class);
+	}
+
 	private static void assertHandlesOnlyTakenLocks(WebTestClient client) {
 		get(client, "/taken").expectStatus().isEqualTo(423);
 		get(client, "/later").expectStatus().isEqualTo(423);
@@ -128,13 +162,16 @@ class HandlerPrecedenceTests {
 
 		MVC, WEBFLUX;
 
+		static WebApplicationContextRunner mvc() {
+			return new WebApplicationContextRunner().withUserConfiguration(Application.class)
+				.withConfiguration(AutoConfigurations.of(DispatcherServletAutoConfiguration.class,
+						JacksonAutoConfiguration.class, HttpMessageConvertersAutoConfiguration.class,
+						WebMvcAutoConfiguration.class, LockAutoConfiguration.class));
+		}
+
 		void run(Consumer<WebTestClient> test, Class<?>... modules) {
 			if (this == MVC) {
-				new WebApplicationContextRunner().withUserConfiguration(Application.class)
-					.withConfiguration(AutoConfigurations.of(DispatcherServletAutoConfiguration.class,
-							JacksonAutoConfiguration.class, HttpMessageConvertersAutoConfiguration.class,
-							WebMvcAutoConfiguration.class, LockAutoConfiguration.class))
-					.withConfiguration(AutoConfigurations.of(modules))
+				mvc().withConfiguration(AutoConfigurations.of(modules))
 					.run((context) -> test.accept(MockMvcWebTestClient.bindToApplicationContext(context)
 						.configureClient()
 						.responseTimeout(TestTimeouts.LIMIT)
@@ -164,6 +201,11 @@ class HandlerPrecedenceTests {
 		@GetMapping("/taken")
 		String now() {
 			throw taken();
+		}
+
+		@GetMapping("/pipe")
+		String pipe() {
+			throw new LockNotAcquiredException(LockName.of("repairs", "broken pipe"), Duration.ZERO);
 		}
 
 		@GetMapping("/later")
@@ -243,6 +285,26 @@ class HandlerPrecedenceTests {
 				exchange.getResponse().setStatusCode(HttpStatus.LOCKED);
 				return exchange.getResponse().setComplete();
 			};
+		}
+
+	}
+
+	@Order(-2)
+	static class WithErrorPage implements ErrorWebExceptionHandler {
+
+		@Override
+		public Mono<Void> handle(ServerWebExchange exchange, Throwable ex) {
+			exchange.getResponse().setStatusCode(HttpStatus.INTERNAL_SERVER_ERROR);
+			return exchange.getResponse().setComplete();
+		}
+
+	}
+
+	static class WithFilter implements WebFilter {
+
+		@Override
+		public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
+			return chain.filter(exchange).onErrorMap((ex) -> new IllegalStateException("The filter has seen an error"));
 		}
 
 	}

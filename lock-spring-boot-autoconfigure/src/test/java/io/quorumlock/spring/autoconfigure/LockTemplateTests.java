@@ -240,7 +240,7 @@ class LockTemplateTests {
 				this.application.inTransaction(() -> EngineAccess.revoke(Lease.current()));
 			}))
 			.actual();
-		ResponseEntity<ProblemDetail> response = new LockExceptionHandler().handle(lost);
+		ResponseEntity<ProblemDetail> response = new LockResponses().to(lost);
 		assertThat(added()).isOne();
 		assertThat(lost.isRolledBack()).isFalse();
 		assertThat(response.getHeaders().getFirst("Retry-After")).isNull();

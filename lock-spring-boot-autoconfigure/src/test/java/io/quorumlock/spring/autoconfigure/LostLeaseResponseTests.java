@@ -29,7 +29,6 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
-import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -69,11 +68,11 @@ class LostLeaseResponseTests {
 			.run((context) -> {
 				this.work = context.getBean(Work.class);
 				check(MockMvcWebTestClient.bindToController(new Bookings())
-					.controllerAdvice(new Advice())
+					.controllerAdvice(new ServletLockAdvice(context))
 					.configureClient()
 					.responseTimeout(TestTimeouts.LIMIT));
 				check(WebTestClient.bindToController(new Bookings())
-					.controllerAdvice(new Advice())
+					.controllerAdvice(new ReactiveLockAdvice(context))
 					.configureClient()
 					.responseTimeout(TestTimeouts.LIMIT));
 			});
@@ -144,11 +143,6 @@ class LostLeaseResponseTests {
 			}
 
 		});
-	}
-
-	@ControllerAdvice
-	static class Advice extends LockExceptionHandler {
-
 	}
 
 	@RestController

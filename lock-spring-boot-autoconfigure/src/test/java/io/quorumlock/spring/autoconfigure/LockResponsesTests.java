@@ -38,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for what a web client gets if a lock cannot be had.
  */
-class LockExceptionHandlerTests {
+class LockResponsesTests {
 
 	private final WebApplicationContextRunner runner = new WebApplicationContextRunner()
 		.withConfiguration(AutoConfigurations.of(DispatcherServletAutoConfiguration.class,
@@ -71,7 +71,7 @@ class LockExceptionHandlerTests {
 	@ValueSource(strings = { "/fence", "/fence-timeout", "/fence-wrapped" })
 	void transactionOfAFormerHolderIsAConflictWhoseSessionOnlyTheLogNames(String path) {
 		this.runner.run((context) -> {
-			try (Warnings warnings = new Warnings(TransactionalLockExceptionHandler.class)) {
+			try (Warnings warnings = new Warnings(LockResponses.class)) {
 				assertThat(MockMvcTester.from(context).get().uri(path)).hasStatus(409)
 					.hasHeader("Retry-After", "1")
 					.hasContentType(MediaType.APPLICATION_PROBLEM_JSON)
@@ -92,8 +92,8 @@ class LockExceptionHandlerTests {
 	void needsNoTransactions() {
 		this.runner
 			.withClassLoader(new FilteredClassLoader("org.springframework.dao", "org.springframework.transaction"))
-			.run((context) -> assertThat(context).hasSingleBean(LockExceptionHandler.class)
-				.doesNotHaveBean(TransactionalLockExceptionHandler.class));
+			.run((context) -> assertThat(context).hasSingleBean(ServletLockAdvice.class)
+				.doesNotHaveBean(TransactionalServletLockAdvice.class));
 	}
 
 	@Test
@@ -115,7 +115,7 @@ class LockExceptionHandlerTests {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(LockAutoConfiguration.class))
 			.withBean(FakeLockManager.class)
 			.withBean(FakeLeaderElection.class)
-			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(LockExceptionHandler.class));
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(ServletLockAdvice.class));
 	}
 
 	@Test
