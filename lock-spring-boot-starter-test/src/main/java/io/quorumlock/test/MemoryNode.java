@@ -54,6 +54,8 @@ final class MemoryNode implements LeaseNode, NodeState {
 
 	void setDown(boolean down) {
 		this.down = down;
+		// A job may have waited for this node
+		this.time.advance(0);
 	}
 
 	/** Frees the lock names that match, whoever holds them. */

@@ -45,9 +45,9 @@ import org.slf4j.Logger;
  * <p>
  * The application uses the production lock manager and leader election, but with an
  * in-memory store and virtual time. Time stands still until the test calls
- * {@link #advance}, or until a thread waits for a lock. Such a wait ends at once, however
- * long its wait time is. Only if another thread of the application holds the lock does
- * the wait take real time.
+ * {@link #advance}, or until a thread or a job waits for a lock. Such a wait ends at
+ * once, however long its wait time is. Only if another thread of the application holds
+ * the lock does the wait take real time.
  * <p>
  * You name a lock as it appears in messages: {@code orders}, or {@code orders/42} with a
  * key. For a lock with several keys, pass the keys after the name:

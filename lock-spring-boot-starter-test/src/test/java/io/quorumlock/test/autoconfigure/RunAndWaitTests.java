@@ -76,15 +76,22 @@ class RunAndWaitTests {
 		this.jobs.resume("locked");
 	}
 
-	@Test
-	void jobGetsItsControlLockAfterAnotherPartOfItHasHadIt() {
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void jobGetsItsControlLockAfterAnotherPartOfItHasHadIt(boolean hasOutage) {
 		JobStore store = JobStore.of(this.locks.lockManager().engine().coordination());
 		CompletableFuture<Boolean> first = new CompletableFuture<>();
 		store.locked(List.of("control"), (leases) -> first);
 		CompletableFuture<Boolean> second = store.locked(List.of("control"),
 				(leases) -> CompletableFuture.completedFuture(true));
 		assertThat(second).isNotDone();
+		if (hasOutage) {
+			this.locks.loseQuorum();
+		}
 		first.complete(true);
+		if (hasOutage) {
+			this.locks.restoreQuorum();
+		}
 		assertThat(second.join()).isTrue();
 	}
 
