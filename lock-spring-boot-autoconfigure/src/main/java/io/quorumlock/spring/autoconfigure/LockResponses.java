@@ -23,6 +23,13 @@ import org.springframework.web.bind.annotation.ResponseStatus;
  */
 final class LockResponses {
 
+	/**
+	 * The attribute of a request for which the application's handlers have been asked.
+	 * They are asked only once, because a handler may pass the exception back to Spring's
+	 * controller advice.
+	 */
+	static final String ASKED = LockResponses.class.getName() + ".ASKED";
+
 	/** These exceptions can be loaded only if the application has transactions. */
 	private static final Set<String> OF_THE_FENCE = Set.of("io.quorumlock.spring.transaction.FenceTimeoutException",
 			"io.quorumlock.spring.transaction.TransactionTimedOutAtFenceException");
@@ -31,20 +38,20 @@ final class LockResponses {
 
 	/**
 	 * Returns the failure of a lock among an exception and its causes. There is none if
-	 * the application has wrapped the failure in an exception that has its own status.
+	 * the exception itself has a status, with which Spring then answers.
 	 */
 	static @Nullable Throwable failureIn(Throwable thrown) {
-		for (Throwable each = thrown; each != null && !hasStatus(each); each = each.getCause()) {
+		if (thrown instanceof ErrorResponse
+				|| AnnotatedElementUtils.hasAnnotation(thrown.getClass(), ResponseStatus.class)) {
+			return null;
+		}
+		for (Throwable each = thrown; each != null; each = each.getCause()) {
 			if (each instanceof LockNotAcquiredException || each instanceof LeaseLostException
 					|| each instanceof QuorumUnavailableException || OF_THE_FENCE.contains(each.getClass().getName())) {
 				return each;
 			}
 		}
 		return null;
-	}
-
-	private static boolean hasStatus(Throwable ex) {
-		return ex instanceof ErrorResponse || AnnotatedElementUtils.hasAnnotation(ex.getClass(), ResponseStatus.class);
 	}
 
 	/**

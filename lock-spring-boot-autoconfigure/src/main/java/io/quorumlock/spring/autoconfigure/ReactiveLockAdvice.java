@@ -49,6 +49,9 @@ class ReactiveLockAdvice {
 		if (LockResponses.failureIn(thrown) == null) {
 			throw thrown;
 		}
+		if (exchange.getAttributes().put(LockResponses.ASKED, true) != null) {
+			return answer(thrown);
+		}
 		Mono<Void> outcome = Mono.error(thrown);
 		for (WebExceptionHandler handler : remainingHandlers()) {
 			outcome = outcome.onErrorResume((left) -> handler.handle(exchange, left));

@@ -21,6 +21,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.core.annotation.AnnotationAwareOrderComparator;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
+import org.springframework.web.method.HandlerMethod;
 import org.springframework.web.servlet.HandlerExceptionResolver;
 import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.ModelAndView;
@@ -57,14 +58,29 @@ class ServletLockAdvice {
 		if (failure == null) {
 			throw thrown;
 		}
-		Object handler = request.getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE);
+		ModelAndView view = askResolvers(thrown, request, response);
+		if (view == null) {
+			return this.responses.to(failure);
+		}
+		return view.isEmpty() ? null : view;
+	}
+
+	private @Nullable ModelAndView askResolvers(Exception thrown, HttpServletRequest request,
+			HttpServletResponse response) {
+		Object matched = request.getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE);
+		// Without a handler, a filter has asked Spring's resolver, and no other one
+		if (matched == null || request.getAttribute(LockResponses.ASKED) != null) {
+			return null;
+		}
+		request.setAttribute(LockResponses.ASKED, true);
 		for (HandlerExceptionResolver resolver : remainingResolvers()) {
+			Object handler = (matched instanceof HandlerMethod method) ? method.createWithResolvedBean() : matched;
 			ModelAndView view = resolver.resolveException(request, response, handler, thrown);
 			if (view != null) {
-				return view.isEmpty() ? null : view;
+				return view;
 			}
 		}
-		return this.responses.to(failure);
+		return null;
 	}
 
 	/** Returns the application's resolvers that Spring would ask after all advice. */

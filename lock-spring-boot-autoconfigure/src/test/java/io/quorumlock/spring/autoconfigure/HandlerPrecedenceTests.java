@@ -2,6 +2,7 @@ package io.quorumlock.spring.autoconfigure;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 import io.quorumlock.LockName;
@@ -10,6 +11,8 @@ import io.quorumlock.QuorumUnavailableException;
 import io.quorumlock.spring.fake.FakeLeaderElection;
 import io.quorumlock.spring.fake.FakeLockManager;
 import io.quorumlock.testkit.TestTimeouts;
+import jakarta.servlet.http.HttpServletRequest;
+import jakarta.servlet.http.HttpServletResponse;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -28,6 +31,7 @@ import org.springframework.boot.webflux.autoconfigure.error.ErrorWebFluxAutoConf
 import org.springframework.boot.webflux.error.ErrorWebExceptionHandler;
 import org.springframework.boot.webmvc.autoconfigure.DispatcherServletAutoConfiguration;
 import org.springframework.boot.webmvc.autoconfigure.WebMvcAutoConfiguration;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.MethodParameter;
@@ -46,11 +50,15 @@ import org.springframework.test.web.reactive.server.WebTestClient;
 import org.springframework.test.web.reactive.server.WebTestClient.ResponseSpec;
 import org.springframework.test.web.servlet.client.MockMvcWebTestClient;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.ErrorResponseException;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
+import org.springframework.web.method.HandlerMethod;
+import org.springframework.web.reactive.DispatchExceptionHandler;
+import org.springframework.web.reactive.result.method.annotation.ResponseEntityResultHandler;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebExceptionHandler;
@@ -74,7 +82,7 @@ class HandlerPrecedenceTests {
 	@EnumSource
 	void unhandledExceptionIsAnswered(Stack stack) {
 		stack.run((client) -> {
-			for (String path : List.of("/taken", "/later", "/wrapped")) {
+			for (String path : List.of("/taken", "/later", "/wrapped", "/deep")) {
 				get(client, path).expectStatus()
 					.isEqualTo(409)
 					.expectHeader()
@@ -120,7 +128,7 @@ class HandlerPrecedenceTests {
 
 	@Test
 	void filterThatAsksSpringsResolverGetsTheAnswer() {
-		Stack.mvc().run((context) -> {
+		Stack.mvc().withUserConfiguration(WithErrorView.class).run((context) -> {
 			MockHttpServletResponse response = new MockHttpServletResponse();
 			context.getBean("handlerExceptionResolver", HandlerExceptionResolver.class)
 				.resolveException(new MockHttpServletRequest(), response, null, taken());
@@ -132,6 +140,14 @@ class HandlerPrecedenceTests {
 	@EnumSource
 	void keyIsNotTakenForALostConnection(Stack stack) {
 		stack.run((client) -> get(client, "/pipe").expectStatus().isEqualTo(409));
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void handlerThatPassesTheExceptionBackIsAskedOnce(Stack stack) {
+		WithDelegates.calls.set(0);
+		stack.run((client) -> get(client, "/taken").expectStatus().isEqualTo(409), WithDelegates.class);
+		assertThat(WithDelegates.calls).hasValue(1);
 	}
 
 	@Test
@@ -218,6 +234,11 @@ class HandlerPrecedenceTests {
 			throw new IllegalStateException(taken());
 		}
 
+		@GetMapping("/deep")
+		String deep() {
+			throw new IllegalStateException(new ErrorResponseException(HttpStatus.LOCKED, taken()));
+		}
+
 		@GetMapping("/status")
 		String status() {
 			throw new ResponseStatusException(HttpStatus.LOCKED, "Somebody is editing the order", taken());
@@ -267,7 +288,8 @@ class HandlerPrecedenceTests {
 		@Bean
 		HandlerExceptionResolver resolver() {
 			return (request, response, handler, ex) -> {
-				if (!(ex instanceof LockNotAcquiredException)) {
+				if (!(ex instanceof LockNotAcquiredException
+						&& ((HandlerMethod) handler).getBean() instanceof Orders)) {
 					return null;
 				}
 				response.setStatus(423);
@@ -285,6 +307,38 @@ class HandlerPrecedenceTests {
 				exchange.getResponse().setStatusCode(HttpStatus.LOCKED);
 				return exchange.getResponse().setComplete();
 			};
+		}
+
+	}
+
+	static class WithErrorView implements HandlerExceptionResolver {
+
+		@Override
+		public ModelAndView resolveException(HttpServletRequest request, HttpServletResponse response, Object handler,
+				Exception ex) {
+			return new ModelAndView("error");
+		}
+
+	}
+
+	static class WithDelegates {
+
+		static final AtomicInteger calls = new AtomicInteger();
+
+		@Bean
+		HandlerExceptionResolver resolver(ApplicationContext context) {
+			return (request, response, handler, ex) -> (calls.incrementAndGet() > 1) ? null
+					: context.getBean("handlerExceptionResolver", HandlerExceptionResolver.class)
+						.resolveException(request, response, handler, ex);
+		}
+
+		@Bean
+		@Order(-2)
+		WebExceptionHandler handler(ApplicationContext context) {
+			return (exchange, ex) -> (calls.incrementAndGet() > 1) ? Mono.error(ex) : context
+				.getBean(DispatchExceptionHandler.class)
+				.handleError(exchange, ex)
+				.flatMap((result) -> context.getBean(ResponseEntityResultHandler.class).handleResult(exchange, result));
 		}
 
 	}
