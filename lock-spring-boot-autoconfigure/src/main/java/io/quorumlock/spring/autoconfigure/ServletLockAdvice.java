@@ -53,19 +53,19 @@ class ServletLockAdvice {
 
 	/** Returns {@code null} if a resolver has written the response itself. */
 	@ExceptionHandler({ LockNotAcquiredException.class, LeaseLostException.class, QuorumUnavailableException.class })
-	@Nullable Object handle(Exception thrown, HttpServletRequest request, HttpServletResponse response) throws Exception {
-		Throwable failure = LockResponses.failureIn(thrown);
+	@Nullable Object handle(Exception ex, HttpServletRequest request, HttpServletResponse response) throws Exception {
+		Throwable failure = LockResponses.failureIn(ex);
 		if (failure == null) {
-			throw thrown;
+			throw ex;
 		}
-		ModelAndView view = askResolvers(thrown, request, response);
+		ModelAndView view = askResolvers(ex, request, response);
 		if (view == null) {
 			return this.responses.to(failure);
 		}
 		return view.isEmpty() ? null : view;
 	}
 
-	private @Nullable ModelAndView askResolvers(Exception thrown, HttpServletRequest request,
+	private @Nullable ModelAndView askResolvers(Exception ex, HttpServletRequest request,
 			HttpServletResponse response) {
 		Object matched = request.getAttribute(HandlerMapping.BEST_MATCHING_HANDLER_ATTRIBUTE);
 		// Without a handler, a filter has asked Spring's resolver, and no other one
@@ -75,7 +75,7 @@ class ServletLockAdvice {
 		request.setAttribute(LockResponses.ASKED, true);
 		for (HandlerExceptionResolver resolver : remainingResolvers()) {
 			Object handler = (matched instanceof HandlerMethod method) ? method.createWithResolvedBean() : matched;
-			ModelAndView view = resolver.resolveException(request, response, handler, thrown);
+			ModelAndView view = resolver.resolveException(request, response, handler, ex);
 			if (view != null) {
 				return view;
 			}

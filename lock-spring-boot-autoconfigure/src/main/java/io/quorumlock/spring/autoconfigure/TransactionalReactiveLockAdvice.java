@@ -32,7 +32,7 @@ class TransactionalReactiveLockAdvice extends ReactiveLockAdvice {
 	}
 
 	@ExceptionHandler({ FenceTimeoutException.class, TransactionTimedOutAtFenceException.class })
-	Mono<ResponseEntity<ProblemDetail>> handleFence(Exception thrown, ServerWebExchange exchange) throws Exception {
+	Mono<ResponseEntity<ProblemDetail>> atFence(Exception thrown, ServerWebExchange exchange) throws Exception {
 		return handle(thrown, exchange);
 	}
 

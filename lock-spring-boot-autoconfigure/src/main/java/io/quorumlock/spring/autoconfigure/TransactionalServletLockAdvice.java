@@ -31,8 +31,8 @@ class TransactionalServletLockAdvice extends ServletLockAdvice {
 	}
 
 	@ExceptionHandler({ FenceTimeoutException.class, TransactionTimedOutAtFenceException.class })
-	@Nullable Object handleFence(Exception thrown, HttpServletRequest request, HttpServletResponse response) throws Exception {
-		return handle(thrown, request, response);
+	@Nullable Object atFence(Exception ex, HttpServletRequest request, HttpServletResponse response) throws Exception {
+		return handle(ex, request, response);
 	}
 
 }
