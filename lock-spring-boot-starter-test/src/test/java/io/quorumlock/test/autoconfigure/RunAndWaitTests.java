@@ -78,7 +78,7 @@ class RunAndWaitTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
-	void jobGetsItsControlLockAfterAnotherPartOfItHasHadIt(boolean hasOutage) {
+	void jobGetsItsControlLockAfterAnotherPartOfItHasHadIt(boolean hasOutage) throws Exception {
 		JobStore store = JobStore.of(this.locks.lockManager().engine().coordination());
 		CompletableFuture<Boolean> first = new CompletableFuture<>();
 		store.locked(List.of("control"), (leases) -> first);
@@ -92,7 +92,7 @@ class RunAndWaitTests {
 		if (hasOutage) {
 			this.locks.restoreQuorum();
 		}
-		assertThat(second.join()).isTrue();
+		assertThat(second.get()).isTrue();
 	}
 
 	@Test
