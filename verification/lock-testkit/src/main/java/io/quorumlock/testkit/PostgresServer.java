@@ -30,7 +30,15 @@ import io.zonky.test.db.postgres.embedded.EmbeddedPostgres;
  */
 public final class PostgresServer implements PostgresDatabase {
 
-	private static final Map<String, String> OPTIONS = Map.of("max_connections", "250", "shared_buffers", "32MB");
+	/**
+	 * The setting that stays empty, so that the server has no Unix socket. A killed
+	 * server leaves the lock file of that socket behind. Once another process has the ID
+	 * in that file, no server starts on the same port.
+	 */
+	private static final String SOCKET_DIRECTORIES = "unix_socket_directories";
+
+	private static final Map<String, String> OPTIONS = Map.of("max_connections", "250", "shared_buffers", "32MB",
+			SOCKET_DIRECTORIES, "");
 
 	private final Path data;
 
@@ -117,6 +125,7 @@ public final class PostgresServer implements PostgresDatabase {
 			.setCleanDataDirectory(false)
 			.setRegisterShutdownHook(false)
 			.setPort(port)
+			.setServerConfig(SOCKET_DIRECTORIES, "")
 			.setPGStartupWait(TestTimeouts.LIMIT);
 		try (EmbeddedPostgres first = builder.start()) {
 			return postmaster(data).info().command().orElseThrow();
