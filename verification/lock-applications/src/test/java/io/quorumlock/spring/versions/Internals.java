@@ -16,8 +16,7 @@ final class Internals {
 	}
 
 	static Object status(ApplicationContext context, String job) {
-		return ((CompletableFuture<?>) call(context.getBean("io.quorumlock.lockScheduledRuns"), "readStatus", job))
-			.join();
+		return ((CompletableFuture<?>) call(context.getBean("lockScheduledRuns"), "readStatus", job)).join();
 	}
 
 	static List<?> list(Object target, String method) {
