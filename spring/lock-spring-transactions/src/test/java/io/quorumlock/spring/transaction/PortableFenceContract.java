@@ -119,7 +119,9 @@ abstract class PortableFenceContract {
 	void createTables() throws SQLException {
 		this.database = this.engine.create();
 		this.pool.setDataSource(mayHideCounts(this.database.dataSource(), DataSource.class));
-		this.pool.setMinimumIdle(0);
+		// With no idle connection as its minimum, HikariCP now and then opens one too few
+		// for threads that ask at the same moment, and these tests hold theirs meanwhile
+		this.pool.setMinimumIdle(1);
 		this.pool.setConnectionTimeout(TestTimeouts.MILLIS);
 		this.tables = new Fence(this.database.tablePrefix(), FenceWaitMode.AUTO, portableFence());
 		try (Connection connection = this.pool.getConnection()) {
