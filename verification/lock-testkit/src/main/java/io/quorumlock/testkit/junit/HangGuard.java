@@ -2,6 +2,7 @@ package io.quorumlock.testkit.junit;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -117,10 +118,12 @@ public final class HangGuard extends AroundTestCode implements BeforeAllCallback
 		return result;
 	}
 
+	/** The newest threads come last, so that the end of a log shows those of the test. */
 	private static String stacks() {
 		return Thread.getAllStackTraces()
 			.entrySet()
 			.stream()
+			.sorted(Comparator.comparingLong((each) -> each.getKey().getId()))
 			.map((each) -> "\n" + each.getKey().getName()
 					+ Arrays.stream(each.getValue())
 						.limit(25)
