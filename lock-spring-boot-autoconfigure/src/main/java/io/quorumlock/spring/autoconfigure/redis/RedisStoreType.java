@@ -116,15 +116,17 @@ final class RedisStoreType implements StoreType {
 					+ "'Redis' of the reference";
 			case TLS -> "For a server with TLS, write 'rediss://' or set 'spring.data.redis.ssl.enabled'; write "
 					+ "'redis://' for a server without TLS. The server's certificate must name its host, and "
-					+ "'spring.data.redis.ssl.bundle' must trust it. For a server in 'lock.nodes', name the bundle "
-					+ "in 'lock.ssl.bundle' or in the parameter 'ssl-bundle' of the URI";
+					+ "'spring.data.redis.ssl.bundle' must trust it. If the server demands a client "
+					+ "certificate, the keystore of that bundle must contain one. For a server in 'lock.nodes', "
+					+ "name the bundle in 'lock.ssl.bundle' or in the parameter 'ssl-bundle' of the URI";
 			case REPLICA -> "Use an independent server, not a replica";
-			case CLUSTER -> "Use an independent server, not a member of a Redis Cluster, or set "
+			case CLUSTER -> "Use independent servers, not members of a Redis Cluster. To use the cluster as a single "
+					+ "store, list its members in 'spring.data.redis.cluster.nodes' instead of 'lock.nodes', and set "
 					+ "'lock.allow-failover=true' to accept that a failover can lose locks";
 			case EVICTION -> "Set 'maxmemory-policy noeviction' on the server";
 			case UNSUPPORTED -> "Set 'lock.nodes' to 'datasource' to keep the locks in your application's database, "
 					+ "or to the address of another store. The application can still use this service for other data";
-			case OTHER -> "Check what runs at that address: it must be Redis 6.2 or later";
+			case OTHER -> "Do what the reason says, or check what runs at that address: it must be Redis 6.2 or later";
 			default -> null;
 		};
 	}

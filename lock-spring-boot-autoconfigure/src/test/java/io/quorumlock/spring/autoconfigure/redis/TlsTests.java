@@ -128,7 +128,8 @@ class TlsTests {
 						"spring.ssl.bundle.pem.mutual.keystore.certificate=" + right.certificate().toUri(),
 						"spring.ssl.bundle.pem.mutual.keystore.private-key=" + right.key().toUri())
 				.run(TlsTests::locks);
-			runner.withPropertyValues("lock.ssl.bundle=right").run(TlsTests::refuses);
+			runner.withPropertyValues("lock.ssl.bundle=right")
+				.run((context) -> RedisApplication.reports(context, "demand"));
 		}
 	}
 
@@ -162,7 +163,7 @@ class TlsTests {
 	void plainConnectionsAreNotAccepted() {
 		this.runner.withPropertyValues(node("redis", "")).run((context) -> {
 			Await.until("the reason is told", () -> health(context).detail(),
-					(seen) -> seen.contains("it may accept only TLS"));
+					(seen) -> seen.contains("accept only TLS on this port"));
 			assertThat(health(context).voting()).isFalse();
 		});
 	}

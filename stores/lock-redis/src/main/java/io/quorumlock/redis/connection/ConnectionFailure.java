@@ -63,10 +63,11 @@ final class ConnectionFailure {
 				.silent("no answer in time to a TLS handshake: the server, the network or this machine may be "
 						+ "slow; if it never answers, check that the server supports TLS on this port");
 		}
-		if (!encrypted && Set.of(LOST, UNEXPLAINED, BROKEN).contains(problem)) {
-			return new NodeProblem(Kind.TLS,
-					"the server ended the connection at once: it may accept only TLS on this port, or be in "
-							+ "protected mode; write rediss:// for a server with TLS");
+		if (Set.of(LOST, UNEXPLAINED, BROKEN).contains(problem)) {
+			// A proxy or a sidecar accepts a connection before it finds its server down
+			return NodeProblem.unreachable("the connection ended as soon as it was made: the server may be down "
+					+ "behind a proxy, or it may " + (encrypted ? "demand a client certificate that it can trust"
+							: "be in protected mode, or accept only TLS on this port"));
 		}
 		return problem;
 	}
@@ -142,13 +143,8 @@ final class ConnectionFailure {
 		if (cause instanceof SslHandshakeTimeoutException) {
 			return SILENT;
 		}
-		if (cause instanceof SSLException && message.startsWith("Illegal given domain name")) {
-			return new NodeProblem(Kind.TLS, "Java cannot verify a certificate for a host name with an underscore; "
-					+ "give the server another name, such as a network alias, and put that name into its certificate");
-		}
-		if (cause instanceof SSLException) {
-			return new NodeProblem(Kind.TLS,
-					"TLS handshake failed; the server's certificate must be trusted and must name its host");
+		if (cause instanceof SSLException tls) {
+			return TlsFailure.problem(tls);
 		}
 		if (cause instanceof ConnectTimeoutException) {
 			return NodeProblem.silent("connecting took too long; check the address and the firewalls");

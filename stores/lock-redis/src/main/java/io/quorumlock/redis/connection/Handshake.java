@@ -33,9 +33,9 @@ final class Handshake {
 		CompletionStage<String> run = commands.info().thenApply((info) -> {
 			ServerInfo server = ServerInfo.parse(info);
 			String id = server.requireFit(node, settings, (risk) -> servers.addRisk(node, risk));
+			servers.setClustered(node, "1".equals(server.values().get("cluster_enabled")));
 			servers.claim(id, node);
 			servers.setPersistent(node, "1".equals(server.values().get("aof_enabled")));
-			servers.setClustered(node, "1".equals(server.values().get("cluster_enabled")));
 			return id;
 		});
 		CompletionStage<String> digest = commands.scriptLoad(LeaseScript.SOURCE);

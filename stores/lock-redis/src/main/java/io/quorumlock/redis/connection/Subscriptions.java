@@ -15,6 +15,7 @@ import io.quorumlock.log.Loggers;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.ReconnectScheduler;
 import io.quorumlock.redis.script.LeaseScript;
+import io.quorumlock.redis.script.ServerError;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.LogThrottle;
 import io.quorumlock.time.Timers;
@@ -257,7 +258,8 @@ final class Subscriptions {
 			return;
 		}
 		ConnectionFailure.logIfUnexpected(this.failures, SUBSCRIBING, failure);
-		if (failure instanceof RedisCommandExecutionException && !this.refused) {
+		if (failure instanceof RedisCommandExecutionException && !this.refused
+				&& ServerError.forbidsCommand(String.valueOf(failure.getMessage()))) {
 			this.refused = true;
 			logger.atWarn()
 				.addKeyValue("node", this.node)

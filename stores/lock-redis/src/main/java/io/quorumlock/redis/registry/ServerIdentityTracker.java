@@ -74,6 +74,11 @@ public final class ServerIdentityTracker {
 		String other = this.nodes.putIfAbsent(run, node);
 		if (other != null && !other.equals(node)) {
 			this.duplicates.put(node, other);
+			if (this.clustered.contains(node)) {
+				throw new UnfitServerException(NodeProblem.Kind.DUPLICATE,
+						"it belongs to the same Redis Cluster as " + other + ", and a cluster votes only once; list "
+								+ "independent servers in lock.nodes, or list only one member of the cluster");
+			}
 			throw new UnfitServerException(NodeProblem.Kind.DUPLICATE,
 					"it is the same server as " + other
 							+ ", and a server votes only once; unless DNS is only out of date, "

@@ -25,6 +25,9 @@ public final class ServerError {
 	public static final String FOREIGN_KEY_REMEDY = "delete it if no other application uses it, or choose another "
 			+ "database with spring.data.redis.database or in lock.nodes";
 
+	private static final NodeProblem BUSY = new NodeProblem(Kind.OTHER,
+			"refused: BUSY, the server is occupied by a long script; wait for its end, or stop it with SCRIPT KILL");
+
 	private static final Pattern CODE = Pattern.compile("^([A-Z]{2,20})\\b");
 
 	private static final Pattern FORBIDDEN = Pattern.compile("run the '([A-Za-z|]{1,30})' command");
@@ -77,12 +80,20 @@ public final class ServerError {
 			return new NodeProblem(Kind.OTHER, "refused by the server");
 		}
 		NodeProblem known = of(code.group(1));
-		if (known.kind() != Kind.OTHER) {
+		if (known.kind() != Kind.OTHER || known.equals(BUSY)) {
 			return known;
 		}
-		// Other codes, such as BUSY, may pass by themselves
+		// Other codes may pass by themselves
 		return new NodeProblem(code.group(1).equals("ERR") ? Kind.REFUSED : Kind.OTHER,
 				"refused: " + ServerErrorSanitizer.of(message.split("['`\"]", 2)[0]));
+	}
+
+	/**
+	 * Returns whether an error is about the command itself, and not about the state of
+	 * the server, such as a full disk.
+	 */
+	public static boolean forbidsCommand(String message) {
+		return message.startsWith("NOPERM") || message.startsWith("ERR");
 	}
 
 	/** Returns whether an error says that a key contains data that is not ours. */
@@ -122,6 +133,7 @@ public final class ServerError {
 							+ "password");
 			case "WRONGTYPE" -> new NodeProblem(Kind.REFUSED,
 					"refused: WRONGTYPE, a key that begins with lock:{ contains other data; " + FOREIGN_KEY_REMEDY);
+			case "BUSY" -> BUSY;
 			case "LOADING" -> NodeProblem.unreachable("the server is starting, and still loads its data");
 			case "READONLY" -> new NodeProblem(Kind.REPLICA, REPLICA);
 			default -> new NodeProblem(Kind.OTHER, "refused: " + code);

@@ -66,7 +66,8 @@ public record ServerInfo(Map<String, String> values) {
 		if (!settings.failover() && "1".equals(value("cluster_enabled"))) {
 			throw new UnfitServerException(NodeProblem.Kind.CLUSTER,
 					"it is part of a Redis Cluster, which may fail over to a replica that does not know of a grant; "
-							+ "list independent servers in lock.nodes, or accept that with lock.allow-failover");
+							+ "list independent servers in lock.nodes, or list only one member of the cluster and "
+							+ "accept that risk with lock.allow-failover");
 		}
 		String replicas = value("connected_slaves");
 		if (!replicas.isEmpty() && Integer.parseInt(replicas) < settings.replicas()) {

@@ -161,9 +161,9 @@ class NodeProblemTests {
 			.createServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			Thread thread = new Thread(() -> endFirst(server));
 			thread.start();
-			assertThat(problem("redis://127.0.0.1:" + server.getLocalPort())).isEqualTo(new NodeProblem(Kind.TLS,
-					"the server ended the connection at once: it may accept only TLS on this port, or be in "
-							+ "protected mode; write rediss:// for a server with TLS"));
+			assertThat(problem("redis://127.0.0.1:" + server.getLocalPort())).isEqualTo(NodeProblem
+				.unreachable("the connection ended as soon as it was made: the server may be down behind a proxy, "
+						+ "or it may be in protected mode, or accept only TLS on this port"));
 		}
 	}
 

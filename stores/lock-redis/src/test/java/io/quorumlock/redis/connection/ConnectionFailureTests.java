@@ -2,14 +2,20 @@ package io.quorumlock.redis.connection;
 
 import java.io.IOException;
 import java.net.ConnectException;
+import java.security.cert.CertificateException;
 import java.util.concurrent.CompletionException;
+
+import javax.net.ssl.SSLHandshakeException;
 
 import io.lettuce.core.RedisConnectionException;
 import io.lettuce.core.RedisException;
 import io.netty.handler.ssl.SslHandshakeTimeoutException;
+import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.testing.RecordedLog;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,11 +43,31 @@ class ConnectionFailureTests {
 	}
 
 	@Test
-	void plainConnectionThatEndsAtOnceMayNeedTls() {
+	void connectionThatEndsAtOnceIsAnOutageWithSeveralCauses() {
 		for (Throwable failure : new Throwable[] { null, new RedisException("Closed"), new IOException("Reset") }) {
-			assertThat(ConnectionFailure.problem(failure, false).reason()).contains("write rediss://");
-			assertThat(ConnectionFailure.problem(failure, true).reason()).isIn("connection lost", "connection broken");
+			assertThat(ConnectionFailure.problem(failure, false).kind()).isEqualTo(Kind.UNREACHABLE);
+			assertThat(ConnectionFailure.problem(failure, false).reason()).contains("behind a proxy", "only TLS");
+			assertThat(ConnectionFailure.problem(failure, true).reason()).contains("behind a proxy",
+					"client certificate");
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "Received fatal alert: certificate_required, demands a client certificate",
+			"error:1000045c:SSL routines:OPENSSL_internal:TLSV1_ALERT_CERTIFICATE_REQUIRED, demands a client",
+			"Received fatal alert: handshake_failure, demands a client certificate",
+			"Received fatal alert: unknown_ca, has refused the client certificate",
+			"(certificate_expired) Received fatal alert: certificate_expired, has refused the client certificate",
+			"Received fatal alert: protocol_version, a protocol version in common" })
+	void alertOfTheServerIsNotBlamedOnItsCertificate(String message, String reason) {
+		assertThat(ConnectionFailure.reason(new SSLHandshakeException(message))).contains(reason);
+	}
+
+	@Test
+	void certificateThatThisSideRejectsIsThatOfTheServer() {
+		Throwable failure = new SSLHandshakeException("(certificate_unknown) PKIX path building failed")
+			.initCause(new CertificateException());
+		assertThat(ConnectionFailure.reason(failure)).contains("the server's certificate must be trusted");
 	}
 
 	@Test
