@@ -56,6 +56,12 @@ final class ConflictReporter {
 					+ "ends when that instance reconnects or its registration expires. Otherwise, check where "
 					+ "the addresses lead" + memory(other);
 		}
+		if (this.listed.differsInOneNode(other, self.quorum())) {
+			return NodeProblem.LISTS_DIFFER + ": " + this.listed.beside(other, self.quorum())
+					+ ". If you are replacing a dead server, let the deployment finish, and this ends by itself. "
+					+ "A running server has to be replaced in two deployments, as the page 'The Redis quorum' of "
+					+ "the reference describes" + memory(other);
+		}
 		// Nothing tells which of the two lists is the right one
 		return NodeProblem.LISTS_DIFFER + ": " + this.listed.beside(other, self.quorum())
 				+ ", and both could win the same lock; correct lock.nodes and lock.quorum on the instance whose "

@@ -36,6 +36,13 @@ final class ListedNodes {
 		return other.quorum() == quorum && other.names().equals(names());
 	}
 
+	/** Returns whether another instance has the same list, except for one node. */
+	boolean differsInOneNode(PeerNodeSet other, int quorum) {
+		List<String> theirs = other.names();
+		return other.quorum() == quorum && theirs.size() == this.nodes.size()
+				&& theirs.stream().filter((name) -> !this.nodes.containsKey(name)).count() == 1;
+	}
+
 	/** Shows the list of this instance beside the nodes of another instance. */
 	String beside(PeerNodeSet other, int quorum) {
 		return "this instance needs " + quorum + " of " + names() + ", instance " + other.instance() + " needs "

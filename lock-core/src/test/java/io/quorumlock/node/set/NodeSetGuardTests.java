@@ -80,9 +80,9 @@ class NodeSetGuardTests {
 		assertThat(this.a.join("a", other)).isEmpty();
 		assertThat(this.b.join("b", other)).isEmpty();
 		assertThat(this.d.join("d", other)).isEqualTo("the server answers, but is not used until the instances agree: "
-				+ "this instance needs 2 of [a, b, d], instance old needs 2 of [a, b, c], and both could win the same "
-				+ "lock; correct lock.nodes and lock.quorum on the instance whose list is outdated, and change them "
-				+ "in steps whose quorums share a node");
+				+ "this instance needs 2 of [a, b, d], instance old needs 2 of [a, b, c]. If you are replacing a dead "
+				+ "server, let the deployment finish, and this ends by itself. A running server has to be replaced "
+				+ "in two deployments, as the page 'The Redis quorum' of the reference describes");
 		assertThat(this.d.entries).isEmpty();
 		assertThat(this.a.entries.values()).contains("1 2 a1@a b2@b");
 		oldLeaves();
