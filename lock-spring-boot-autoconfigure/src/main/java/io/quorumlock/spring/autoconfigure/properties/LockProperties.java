@@ -70,8 +70,7 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * that it has forgotten expire. The value must be at least the longest lease time in use,
  * so raise it if an annotation has a longer lease time than the properties. If not set,
  * it is the longest lease time in the properties, such as 'lock.lease-time'. Use 0 only
- * in tests that start or empty the store, because a held lock can then be granted a
- * second time.
+ * on your laptop and in tests, because a held lock can then be granted a second time.
  * @param rollCall Whether a quarantine of Redis or PostgreSQL ends after about two
  * seconds, once all instances have registered their locks again. That needs at least two
  * instances. In return, after all of them were killed, a new instance has leases of two
