@@ -16,7 +16,9 @@ public enum QuarantineCause {
 	 */
 	NEW("is new"),
 
-	/** The server was restarted or replaced, and may have lost its latest writes. */
+	/**
+	 * The server was restarted or replaced, and may have lost some or all of its data.
+	 */
 	RESTARTED("was restarted or replaced"),
 
 	/** All or part of the lock data was deleted. */

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * The engine's connection to one node, which each kind of store implements. An
@@ -122,6 +123,23 @@ public interface LeaseNode {
 	 * @param listener runs on the engine's thread
 	 */
 	default void onReconnectFailed(Runnable listener) {
+	}
+
+	/**
+	 * Tells the node that it is one of several, so that its warnings can say whether
+	 * locks still work. Any thread may call this.
+	 * @param withoutIt returns a sentence about what the other nodes can do. It is called
+	 * on the engine's thread
+	 */
+	default void joinQuorum(Supplier<String> withoutIt) {
+	}
+
+	/**
+	 * Returns whether the node is connected, but has lately refused requests for locks.
+	 * Called on the engine's thread.
+	 */
+	default boolean refusesRequests() {
+		return false;
 	}
 
 	/**

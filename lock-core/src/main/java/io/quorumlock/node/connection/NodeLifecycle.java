@@ -1,5 +1,6 @@
 package io.quorumlock.node.connection;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -7,32 +8,26 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 import io.github.resilience4j.core.IntervalFunction;
-import io.quorumlock.log.WarnOnce;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.time.Timers;
+import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
-import org.slf4j.event.Level;
 
 /**
  * The life of the connection to a node: its status, the first attempt to connect, and the
- * attempts after a failure. The node makes each attempt and reports the outcome here.
- * This class logs when the connection is lost, and when it is made again or late.
+ * attempts after a failure. The node makes each attempt and reports the outcome here. Its
+ * {@link NodeLog} says when the connection is lost, and when it is made again or late.
  * <p>
  * Any thread may start the node, set its listeners and read its status. All other methods
  * belong to the engine's thread.
  */
 public final class NodeLifecycle {
 
-	/** The most warnings between two connections, as a reason may keep changing. */
-	private static final int MAX_WARNINGS = 5;
-
-	private final String node;
-
-	private final Logger logger;
+	private final NodeLog log;
 
 	private final Timers thread;
 
@@ -48,9 +43,6 @@ public final class NodeLifecycle {
 
 	private volatile @Nullable NodeProblem problem;
 
-	/** Warns once for each reason between two connections. */
-	private final WarnOnce warnOnce;
-
 	/** Whether the next connection is news, unlike a first one that comes in time. */
 	private boolean isAwaited;
 
@@ -60,9 +52,7 @@ public final class NodeLifecycle {
 	 * @param attempt begins one attempt to connect, and must not block
 	 */
 	public NodeLifecycle(String node, Logger logger, Timers thread, IntervalFunction pauses, Runnable attempt) {
-		this.node = node;
-		this.logger = logger;
-		this.warnOnce = new WarnOnce(logger, MAX_WARNINGS);
+		this.log = new NodeLog(node, logger, thread);
 		this.thread = thread;
 		this.reconnect = new ReconnectScheduler(thread, pauses, attempt);
 		thread.breakdown().onBreakdown(this::attemptEnded);
@@ -128,6 +118,26 @@ public final class NodeLifecycle {
 		this.reconnect.stop();
 	}
 
+	/**
+	 * Closes the node on the engine's thread, and waits for at most one second until that
+	 * is done. Any thread may call this.
+	 * @param shut ends the node's connections
+	 */
+	public void close(Runnable shut) {
+		CompletableFuture<Void> done = new CompletableFuture<>();
+		this.thread.runOrQueue(() -> {
+			closed();
+			shut.run();
+			done.complete(null);
+		});
+		try {
+			Waits.isDoneWithin(done, Duration.ofSeconds(1));
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+	}
+
 	/** Records that there is a usable connection. */
 	public void connected() {
 		if (isClosed()) {
@@ -135,11 +145,8 @@ public final class NodeLifecycle {
 		}
 		this.state = State.CONNECTED;
 		this.problem = null;
-		this.warnOnce.reset();
 		this.reconnect.succeeded();
-		this.logger.atLevel(this.isAwaited ? Level.INFO : Level.DEBUG)
-			.addKeyValue("node", this.node)
-			.log("Connected to the lock store '{}'", this.node);
+		this.log.connected(this.isAwaited);
 		this.isAwaited = true;
 	}
 
@@ -148,10 +155,7 @@ public final class NodeLifecycle {
 		this.onConnected.run();
 	}
 
-	/**
-	 * Records that there is no usable connection. A warning is logged once for each
-	 * outage, and once for each refusal, because a server may come back only to refuse.
-	 */
+	/** Records that there is no usable connection. */
 	public void disconnected(NodeProblem reason) {
 		if (isClosed()) {
 			return;
@@ -159,12 +163,7 @@ public final class NodeLifecycle {
 		this.problem = reason;
 		this.state = State.DISCONNECTED;
 		this.isAwaited = true;
-		if (!this.warnOnce.hasWarned() || reason.kind().isRefusal()) {
-			this.warnOnce.about(reason.reason())
-				.addKeyValue("node", this.node)
-				.log("The lock store '{}' is unavailable: {}. {}This instance keeps trying to connect, and cannot "
-						+ "acquire or renew locks there until it succeeds", this.node, reason.reason(), advice(reason));
-		}
+		this.log.disconnected(reason);
 	}
 
 	/**
@@ -176,10 +175,7 @@ public final class NodeLifecycle {
 		}
 		this.problem = NodeProblem.unreachable("its address leads to another server now");
 		this.state = State.DISCONNECTED;
-		this.logger.atInfo()
-			.addKeyValue("node", this.node)
-			.log("The address of the lock store '{}' leads to another server now, so this instance reconnects",
-					this.node);
+		this.log.moving();
 	}
 
 	/**
@@ -188,6 +184,11 @@ public final class NodeLifecycle {
 	 */
 	public void attemptEnded() {
 		this.firstAttempt.complete(null);
+	}
+
+	/** Returns the log of this node. Any thread may call this. */
+	public NodeLog log() {
+		return this.log;
 	}
 
 	/** Returns the schedule on which the node asks for further attempts. */
@@ -212,15 +213,6 @@ public final class NodeLifecycle {
 			return new Answer.NotSent("not connected (" + status() + ")");
 		}
 		return new Answer.NotSent(known.reason(), true);
-	}
-
-	/** Returns advice for the problems whose reason does not show what to correct. */
-	private static String advice(NodeProblem problem) {
-		String remedy = problem.remedy();
-		if (remedy != null) {
-			return remedy + " ";
-		}
-		return problem.kind().isOutage() ? "Check that it is running and reachable. " : "";
 	}
 
 	private enum State {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.github.resilience4j.core.IntervalFunction;
 import io.quorumlock.log.Loggers;
@@ -198,6 +199,11 @@ public abstract class WorkerNode<C extends WorkerConnection> implements LeaseNod
 	@Override
 	public void onReconnectFailed(Runnable listener) {
 		this.lifecycle.onReconnectFailed(listener);
+	}
+
+	@Override
+	public final void joinQuorum(Supplier<String> withoutIt) {
+		this.lifecycle.log().joinQuorum(withoutIt);
 	}
 
 	@Override

@@ -95,7 +95,7 @@ public class EngineAssembly {
 			Entropy entropy, Executor callbacks) {
 		settings.requireVoters(nodes.stream().map(LeaseNode::name).toList());
 		LockLog log = new LockLog(settings.instanceId(), ticker,
-				() -> nodes.stream().filter((node) -> node.problem().isEmpty()).count() < settings.quorum());
+				new QuarantineLog(nodes, settings.quorum(), ticker, this::outlookWithout));
 		this.settings = settings;
 		this.entropy = entropy;
 		this.thread = new EngineThread(ticker, timers, callbacks);
@@ -168,6 +168,10 @@ public class EngineAssembly {
 		this.nodes.guard().queryStatus(node);
 		this.groups.renewFailed(node);
 		this.sync.connected(node);
+	}
+
+	private String outlookWithout(String node) {
+		return this.nodes.outlookWithout(node);
 	}
 
 	private void queryAgreedOwner(LockName lock, Consumer<OwnerReport> result) {

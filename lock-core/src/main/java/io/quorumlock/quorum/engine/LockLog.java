@@ -1,11 +1,9 @@
 package io.quorumlock.quorum.engine;
 
+import java.util.List;
 import java.util.Locale;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
 
 import io.quorumlock.LockName;
 import io.quorumlock.event.LeaseEvent;
@@ -22,8 +20,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 
 /**
  * Logs the events of locks and nodes. A lock that is held elsewhere is normal, and is
- * logged at debug level. A lost lease, an unavailable store and a quarantine are
- * warnings. The messages say "store" and not "node", because most stores have one node.
+ * logged at debug level. A lost lease and an unavailable store are warnings. The
+ * {@link QuarantineLog} deals with quarantines.
  */
 final class LockLog implements LockListener {
 
@@ -54,22 +52,15 @@ final class LockLog implements LockListener {
 	/** Whether the store was reported as unavailable, and has granted nothing since. */
 	private final AtomicBoolean quorumLost = new AtomicBoolean();
 
-	/** The nodes whose quarantine has been logged, and has not ended. */
-	private final Set<String> quarantined = ConcurrentHashMap.newKeySet();
+	private final QuarantineLog quarantines;
 
-	private final BooleanSupplier isDisconnected;
-
+	/** Creates a log that gets no events of nodes. */
 	LockLog(String instanceId, Ticker ticker) {
-		this(instanceId, ticker, () -> false);
+		this(instanceId, ticker, new QuarantineLog(List.of(), 0, ticker, (node) -> ""));
 	}
 
-	/**
-	 * Creates a log.
-	 * @param isDisconnected tells whether too few nodes are connected, of which the nodes
-	 * warn themselves
-	 */
-	LockLog(String instanceId, Ticker ticker, BooleanSupplier isDisconnected) {
-		this.isDisconnected = isDisconnected;
+	LockLog(String instanceId, Ticker ticker, QuarantineLog quarantines) {
+		this.quarantines = quarantines;
 		this.ticker = ticker;
 		this.mayWarnAt = ticker.nanos();
 		this.instanceId = instanceId;
@@ -93,21 +84,10 @@ final class LockLog implements LockListener {
 			}
 		}
 		else if (event instanceof NodeEvent.Restarted restarted) {
-			this.quarantined.add(restarted.node());
-			logger.atWarn()
-				.addKeyValue("node", restarted.node())
-				.addKeyValue("cause", restarted.cause().code())
-				.log("Lock store {} {}, so it may have forgotten locks. It is quarantined and grants no new locks "
-						+ "for up to {} s, until earlier locks have expired or been registered again. The quarantine "
-						+ "ends by itself; its greatest length is lock.restart-guard. Unless you expected this, "
-						+ "look for the cause in the log of the store", restarted.node(), restarted.cause().phrase(),
-						restarted.guard().toSeconds());
+			this.quarantines.began(restarted);
 		}
 		else if (event instanceof NodeEvent.QuarantineEnded admitted) {
-			this.quarantined.remove(admitted.node());
-			logger.atInfo()
-				.addKeyValue("node", admitted.node())
-				.log("Lock store {} has left its quarantine, and grants locks again", admitted.node());
+			this.quarantines.ended(admitted.node());
 		}
 	}
 
@@ -153,8 +133,8 @@ final class LockLog implements LockListener {
 	}
 
 	private void refused(LeaseEvent.Refused refusal) {
-		if (refusal.reason() == LeaseEvent.Reason.UNAVAILABLE && !isExplained()
-				&& this.ticker.nanos() - this.mayWarnAt >= 0 && this.quorumLost.compareAndSet(false, true)) {
+		if (refusal.reason() == LeaseEvent.Reason.UNAVAILABLE && this.ticker.nanos() - this.mayWarnAt >= 0
+				&& !this.quarantines.explainsRefusal() && this.quorumLost.compareAndSet(false, true)) {
 			this.mayWarnAt = this.ticker.nanos() + WARNING_PAUSE_NANOS;
 			logger.atWarn()
 				.addKeyValue("instance", this.instanceId)
@@ -167,11 +147,6 @@ final class LockLog implements LockListener {
 			.addKeyValue("outcome", value(refusal.reason()))
 			.log("Could not acquire lock '{}' within {} ms: {}", refusal.lock(), refusal.waited().toMillis(),
 					value(refusal.reason()));
-	}
-
-	/** Returns whether another warning has said why the store grants no locks. */
-	private boolean isExplained() {
-		return !this.quarantined.isEmpty() || this.isDisconnected.getAsBoolean();
 	}
 
 	private static LoggingEventBuilder about(LoggingEventBuilder line, LockName lock) {

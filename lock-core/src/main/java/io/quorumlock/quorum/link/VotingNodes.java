@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import io.quorumlock.NodeVote;
 import io.quorumlock.event.LockListener;
 import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.connection.NodeLog;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.time.DefaultTimes;
 import io.quorumlock.time.EngineThread;
@@ -46,6 +47,9 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 		for (int i = 0; i < links.size(); i++) {
 			int node = i;
 			links.get(node).replaceableIf(() -> nodes.isReplaceable(node));
+			if (links.size() > 1) {
+				connections.get(node).joinQuorum(() -> nodes.outlookWithout(nodes.name(node)));
+			}
 		}
 		return nodes;
 	}
@@ -56,6 +60,23 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 			prompt |= (other != node && link(other).isPrompt() && !abstains(other)) ? 1 << other : 0;
 		}
 		return Integer.bitCount(prompt) >= this.quorum && this.intact.canSpare(node, prompt);
+	}
+
+	/** Says in a sentence whether locks work while one of several nodes does not. */
+	public String outlookWithout(String name) {
+		int voting = 0;
+		int connecting = 0;
+		for (int node = 0; node < size(); node++) {
+			if (!name(node).equals(name)) {
+				voting += (canVote(node) && !link(node).refusesRequests()) ? 1 : 0;
+				connecting += link(node).isConnecting() ? 1 : 0;
+			}
+		}
+		if (voting < this.quorum && voting + connecting >= this.quorum) {
+			return NodeLog.UNKNOWN_OUTLOOK;
+		}
+		String votes = voting + " of the " + size() + " nodes can vote, and " + this.quorum + " are needed";
+		return ((voting >= this.quorum) ? "Locks still work, because " : "New locks fail for now, because ") + votes;
 	}
 
 	/**

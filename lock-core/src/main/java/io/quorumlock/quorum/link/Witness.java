@@ -157,14 +157,14 @@ final class Witness {
 		if (answer instanceof Answer.Rivals) {
 			this.failures = 0;
 		}
-		else if (answer instanceof Answer.Failed failed && this.link.isPrompt()
+		else if (answer instanceof Answer.Failed failed && this.link.isPrompt() && !this.link.refusesRequests()
 				&& ++this.failures >= LASTING_FAILURES) {
 			this.warnOnce.atWarn()
 				.addKeyValue("node", this.link.name())
 				.log("The Redis server '{}' cannot record which servers the instances use for the other nodes: {}. "
 						+ "Locks work, but two instances may hold the same lock if an address moves to another server. "
-						+ "Allow the user all keys 'lock:*', and keep other data out of them", this.link.name(),
-						failed.reason());
+						+ "The server has to accept writes to all keys 'lock:*', and they must contain no other data",
+						this.link.name(), failed.reason());
 		}
 	}
 

@@ -85,7 +85,7 @@ final class NodeRollCall {
 		this.attentiveAt = thread.nanos();
 		this.membership = new MembershipState(settings, thread.ticker());
 		this.flagDelay = new ProtocolFlagDelay(settings.rules().givesUpFlagging(), thread.ticker());
-		this.log = new RollCallLog(link.name(), this.membership, settings, thread.ticker());
+		this.log = new RollCallLog(link.name(), guard.hasOneNode(), this.membership, settings, thread.ticker());
 	}
 
 	MembershipState membership() {
@@ -180,7 +180,7 @@ final class NodeRollCall {
 			listen();
 			heard(rollCallStatus, number, sentAt, sent);
 			this.guard.heard(this.node, rollCallStatus.status());
-			this.log.heard(rollCallStatus.status());
+			this.log.heard(rollCallStatus.status(), this.guard.isNew(this.node));
 		}
 		else if (answer instanceof Answer.VotingStatus status) {
 			// The connection has turned out not to take part

@@ -19,6 +19,9 @@ final class RollCallLog {
 
 	private final String node;
 
+	/** What the messages call the node, which is "store" if there is no other. */
+	private final String noun;
+
 	private final MembershipState membership;
 
 	private final Ticker ticker;
@@ -42,8 +45,9 @@ final class RollCallLog {
 
 	private int members;
 
-	RollCallLog(String node, MembershipState membership, RollCallSettings settings, Ticker ticker) {
+	RollCallLog(String node, boolean isAlone, MembershipState membership, RollCallSettings settings, Ticker ticker) {
 		this.node = node;
+		this.noun = isAlone ? "store" : "node";
 		this.membership = membership;
 		this.ticker = ticker;
 		this.usualNanos = settings.shortNanos(1) + settings.shortNanos(2);
@@ -71,7 +75,11 @@ final class RollCallLog {
 		};
 	}
 
-	void heard(Answer.VotingStatus status) {
+	/**
+	 * Logs what has changed with a status.
+	 * @param isNew whether the server is new, so that nobody expects a roll call
+	 */
+	void heard(Answer.VotingStatus status, boolean isNew) {
 		Outlook outlook = this.membership.outlook();
 		logEarlyEnd(status);
 		long present = (outlook == Outlook.KNOWN) ? 0 : this.membership.epoch() * (status.voting() ? -1 : 1);
@@ -79,8 +87,8 @@ final class RollCallLog {
 			if (this.isLogged && this.wait < 0 && present == 0) {
 				logger.atInfo()
 					.addKeyValue("node", this.node)
-					.log("This instance has been admitted on lock store {}, and its leases have their full time",
-							this.node);
+					.log("This instance has been admitted on lock {} {}, and its leases have their full time",
+							this.noun, this.node);
 			}
 			this.wait = present;
 			this.waitingSince = this.ticker.nanos();
@@ -88,7 +96,7 @@ final class RollCallLog {
 		}
 		boolean isLong = this.ticker.nanos() - this.waitingSince >= this.usualNanos || outlook == Outlook.NOT_FLAGGED
 				|| outlook == Outlook.ALONE;
-		if (present != 0 && isLong && !this.isLogged) {
+		if (present != 0 && isLong && !this.isLogged && !isNew) {
 			this.isLogged = true;
 			logWait(outlook);
 		}
@@ -98,15 +106,16 @@ final class RollCallLog {
 		if (outlook == Outlook.NEWCOMER) {
 			logger.atInfo()
 				.addKeyValue("node", this.node)
-				.log("This instance is new on lock store {}, and no running instance has admitted it. The other "
+				.log("This instance is new on lock {} {}, and no running instance has admitted it. The other "
 						+ "instances may all have been killed, or they may get no messages from the store. For up to "
 						+ "30 s, its leases last only 2 s without a renewal, and it takes no roles and no scheduled "
-						+ "runs. To avoid this wait, stop instances with SIGTERM instead of SIGKILL", this.node);
+						+ "runs. To avoid this wait, stop instances with SIGTERM instead of SIGKILL", this.noun,
+						this.node);
 		}
 		else {
 			logger.atInfo()
 				.addKeyValue("node", this.node)
-				.log("Lock store {} is still quarantined: {}", this.node, describe());
+				.log("Lock {} {} is still quarantined: {}", this.noun, this.node, describe());
 		}
 	}
 
@@ -117,8 +126,8 @@ final class RollCallLog {
 				&& (status.nodeMicros() - before.nodeMicros()) / 1000 < before.remainingMillis() - 1) {
 			logger.atInfo()
 				.addKeyValue("node", this.node)
-				.log("The roll call has ended the quarantine of lock store {} after {} s, because all instances ({}) "
-						+ "have registered their locks again", this.node,
+				.log("The roll call has ended the quarantine of lock {} {} after {} s, because all instances ({}) "
+						+ "have registered their locks again", this.noun, this.node,
 						String.format(Locale.ROOT, "%.1f", (status.nodeMicros() - status.incarnation()) / 1e6),
 						this.members);
 		}

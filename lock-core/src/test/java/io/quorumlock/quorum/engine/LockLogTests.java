@@ -1,6 +1,7 @@
 package io.quorumlock.quorum.engine;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 import io.quorumlock.FencingToken;
@@ -12,6 +13,7 @@ import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.SimulatedHost;
 import io.quorumlock.simulation.World;
 import io.quorumlock.testing.RecordedLog;
+import io.quorumlock.time.Ticker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -157,7 +159,8 @@ class LockLogTests {
 
 	@Test
 	void callsThatFailForLackOfAConnectionAddNoWarning() {
-		new LockLog("one", this.client.process().clock(), () -> true)
+		Ticker clock = this.client.process().clock();
+		new LockLog("one", clock, new QuarantineLog(List.of(), 1, clock, (node) -> ""))
 			.onEvent(new LeaseEvent.Refused(LockName.of("report"), SECOND, LeaseEvent.Reason.UNAVAILABLE));
 		assertThat(this.log.lines()).singleElement().asString().startsWith("DEBUG");
 	}
@@ -178,6 +181,48 @@ class LockLogTests {
 	}
 
 	@Test
+	void newServersAreNoWarningAndOneLineSaysWhenLocksAreGranted() {
+		Cluster fresh = new Cluster(new World(2), 3);
+		fresh.hosts().forEach((host) -> host.node().wipe());
+		try (RecordedLog all = new RecordedLog("io.quorumlock.quorum")) {
+			Client first = fresh.client();
+			new Call(first, LeaseRequest.of("early"), SECOND);
+			fresh.pass(Duration.ofSeconds(29));
+			assertThat(all.lines()).filteredOn((line) -> !line.startsWith("DEBUG"))
+				.singleElement()
+				.asString()
+				.matches("INFO Locks will be granted in 3[01] s at the latest\\. A new server waits .*");
+			fresh.pass(Duration.ofSeconds(2));
+			Call call = new Call(first, LeaseRequest.of("late"), SECOND);
+			fresh.pass(SECOND);
+			assertThat(call.lease().isHeld()).isTrue();
+			assertThat(all.lines()).filteredOn((line) -> !line.startsWith("DEBUG"))
+				.hasSize(2)
+				.endsWith("INFO Locks are granted from now on");
+		}
+	}
+
+	@Test
+	void newServerBesideAQuorumIsNotWorthALine() {
+		Cluster grown = new Cluster(new World(2), 3);
+		grown.host(0).node().wipe();
+		grown.client();
+		grown.pass(Duration.ofMinutes(1));
+		assertThat(this.log.lines()).isEmpty();
+	}
+
+	@Test
+	void quarantineThatTakesTheQuorumAwaySaysSo() {
+		new Call(this.client);
+		this.cluster.pass(SECOND);
+		this.cluster.hosts().subList(0, 2).forEach((host) -> host.node().wipe());
+		this.cluster.pass(Duration.ofSeconds(12));
+		assertThat(this.log.warnings()).last()
+			.asString()
+			.contains("New locks fail for now, because 1 of the 3 nodes can vote, and 2 are needed");
+	}
+
+	@Test
 	void leaseThatIsOnlyRetainedIsLostInSilence() {
 		Call call = new Call(this.client, LeaseRequest.of("orders", "42").withRetain(Duration.ofMinutes(5)));
 		this.cluster.pass(SECOND);
@@ -195,11 +240,12 @@ class LockLogTests {
 		this.cluster.pass(Duration.ofMinutes(2));
 		String node = this.client.manager().engine().monitor().nodes().get(0).name();
 		assertThat(this.log.lines()).containsExactly(
-				"WARN Lock store " + node + " is new, so it may have forgotten locks. It is quarantined and grants no "
-						+ "new locks for up to 21 s, until earlier locks have expired or been registered again. The "
-						+ "quarantine ends by itself; its greatest length is lock.restart-guard. Unless you expected "
-						+ "this, look for the cause in the log of the store",
-				"INFO Lock store " + node + " has left its quarantine, and grants locks again");
+				"WARN Lock node " + node + " was restarted or replaced, so it may have forgotten locks. It is "
+						+ "quarantined and grants no new locks for up to 21 s, until earlier locks have expired or "
+						+ "been registered again. Locks still work, because 2 of the 3 nodes can vote, and 2 are "
+						+ "needed. The quarantine ends by itself; its greatest length is lock.restart-guard. Unless "
+						+ "you expected this, look for the cause in the log of the server",
+				"INFO Lock node " + node + " has left its quarantine, and grants locks again");
 		assertThat(this.log.lastFields()).isEqualTo(Map.of("node", node));
 	}
 

@@ -53,20 +53,16 @@ class RedisMarkerTests extends MarkerContract {
 
 	@Override
 	protected List<Situation> situations() {
-		return List
-			.of(commands(List.of("FLUSHALL"), QuarantineCause.EMPTIED),
-					commands(List.of("FLUSHALL", "CONFIG RESETSTAT"), QuarantineCause.EMPTIED),
-					commands(List.of("SWAPDB 0 1"), QuarantineCause.EMPTIED), commands(List.of("CONFIG RESETSTAT")),
-					commands(List.of("DEBUG RELOAD")),
-					// An empty server counts as new once it has run for two seconds, so a
-					// slow machine may report either cause
-					new Situation("the server is restarted", (store) -> this.servers.get(store).restart(),
-							QuarantineCause.EMPTIED, QuarantineCause.NEW),
-					new Situation("a backup is made", (store) -> {
-						try (RedisServer replica = RedisServer.start()) {
-							follow(replica, this.servers.get(store));
-						}
-					}));
+		return List.of(commands(List.of("FLUSHALL"), QuarantineCause.EMPTIED),
+				commands(List.of("FLUSHALL", "CONFIG RESETSTAT"), QuarantineCause.EMPTIED),
+				commands(List.of("SWAPDB 0 1"), QuarantineCause.EMPTIED), commands(List.of("CONFIG RESETSTAT")),
+				commands(List.of("DEBUG RELOAD")), new Situation("the server is restarted",
+						(store) -> this.servers.get(store).restart(), QuarantineCause.RESTARTED),
+				new Situation("a backup is made", (store) -> {
+					try (RedisServer replica = RedisServer.start()) {
+						follow(replica, this.servers.get(store));
+					}
+				}));
 	}
 
 	@Test

@@ -47,6 +47,10 @@ record QuorumCheck(StartupCheck mode) {
 			}
 		}
 		if (count - problems.size() >= quorum) {
+			if (!problems.isEmpty()) {
+				logger.info("Enough nodes are usable for locks: {} of {}, and {} are needed", count - problems.size(),
+						count, quorum);
+			}
 			return;
 		}
 		if (this.mode == StartupCheck.FAIL || UnusableNodesException.preventsStart(problems, nodes.types())) {

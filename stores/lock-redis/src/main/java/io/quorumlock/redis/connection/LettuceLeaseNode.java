@@ -1,17 +1,15 @@
 package io.quorumlock.redis.connection;
 
 import java.net.SocketAddress;
-import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import io.lettuce.core.ConnectionFuture;
 import io.lettuce.core.RedisClient;
@@ -27,13 +25,13 @@ import io.quorumlock.node.RedisProcess;
 import io.quorumlock.node.WitnessNode;
 import io.quorumlock.node.connection.FailureLog;
 import io.quorumlock.node.connection.NodeLifecycle;
+import io.quorumlock.node.connection.NodeLog;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.SyncableNode;
 import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.BatchCodec;
 import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.time.Timers;
-import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
@@ -144,6 +142,20 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	/** Tells this node about all nodes of its quorum, before any of them is started. */
 	public void introduce(List<LettuceLeaseNode> quorum) {
 		quorum.stream().filter((other) -> other != this).forEach((other) -> this.others.put(other.name, other));
+		if (!this.others.isEmpty()) {
+			// The engine, which knows more, exists only after the first attempts
+			joinQuorum(() -> NodeLog.UNKNOWN_OUTLOOK);
+		}
+	}
+
+	@Override
+	public void joinQuorum(Supplier<String> withoutIt) {
+		this.lifecycle.log().joinQuorum(withoutIt);
+	}
+
+	@Override
+	public boolean refusesRequests() {
+		return this.lifecycle.log().isRefusing();
 	}
 
 	/**
@@ -296,7 +308,7 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 
 	private void shakeHands(Opened opened) {
 		NodeConnection next = new NodeConnection(opened.connection(), this.key, ++this.connections, this.codec,
-				this.settings, this.thread, this.failures, this::doubt, this::lost);
+				this.settings, this.thread, this.failures, this.lifecycle.log(), this::doubt, this::lost);
 		this.candidate = next;
 		next.start(this.name, this.servers, this.login.limit(), this.latest, this.login.hasSentinels())
 			.whenComplete((done, failure) -> whileConnecting(() -> {
@@ -416,27 +428,10 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	 */
 	@Override
 	public void close() {
-		CompletableFuture<Void> done = new CompletableFuture<>();
-		if (this.thread.inThread()) {
-			shut(done);
-			return;
-		}
-		this.thread.later(() -> shut(done));
-		try {
-			Waits.get(done, Duration.ofSeconds(1));
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		catch (ExecutionException | TimeoutException ex) {
-			logger.atDebug()
-				.addKeyValue("node", this.name)
-				.log("The connection to the Redis server '{}' was not closed in time", this.name);
-		}
+		this.lifecycle.close(this::shut);
 	}
 
-	private void shut(CompletableFuture<Void> done) {
-		this.lifecycle.closed();
+	private void shut() {
 		this.subscriptions.close();
 		this.sentinels.close();
 		this.addressCheck.stop();
@@ -448,7 +443,6 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 		}
 		this.candidate = null;
 		this.connection = null;
-		done.complete(null);
 	}
 
 	@Override

@@ -22,6 +22,7 @@ import io.quorumlock.node.NodeProblem;
 import io.quorumlock.node.Operation;
 import io.quorumlock.node.UnfitServerException;
 import io.quorumlock.node.connection.FailureLog;
+import io.quorumlock.node.connection.NodeLog;
 import io.quorumlock.redis.registry.ServerConnection;
 import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.BatchCodec;
@@ -73,6 +74,8 @@ final class NodeConnection implements ServerConnection {
 
 	private final FailureLog failures;
 
+	private final NodeLog log;
+
 	/** The sequence number of the last batch that was sent. */
 	private long sequence;
 
@@ -109,8 +112,8 @@ final class NodeConnection implements ServerConnection {
 	 * {@link #close()}
 	 */
 	NodeConnection(StatefulRedisPubSubConnection<String, String> connection, String key, long number, BatchCodec codec,
-			RedisNodeSettings settings, Timers thread, FailureLog failures, Consumer<NodeConnection> onDoubt,
-			BiConsumer<NodeConnection, NodeProblem> onLost) {
+			RedisNodeSettings settings, Timers thread, FailureLog failures, NodeLog log,
+			Consumer<NodeConnection> onDoubt, BiConsumer<NodeConnection, NodeProblem> onLost) {
 		this.connection = connection;
 		this.key = key;
 		this.number = number;
@@ -118,6 +121,7 @@ final class NodeConnection implements ServerConnection {
 		this.thread = thread;
 		this.settings = settings;
 		this.failures = failures;
+		this.log = log;
 		this.onLost = onLost;
 		this.detector = new DeadConnectionDetector(thread, settings.nodeTimeout(), () -> onDoubt.accept(this),
 				settings.silence(), () -> end("no answer for too long"));
@@ -359,17 +363,8 @@ final class NodeConnection implements ServerConnection {
 			}
 			else {
 				send(together.stream().flatMap((each) -> each.operations.stream()).toList(),
-						(result) -> divide(together, result));
+						(result) -> PendingBatch.divide(together, result));
 			}
-		}
-	}
-
-	private static void divide(List<PendingBatch> batches, BatchResult result) {
-		int first = 0;
-		for (PendingBatch batch : batches) {
-			int next = first + batch.operations.size();
-			batch.complete(result.part(first, next));
-			first = next;
 		}
 	}
 
@@ -391,6 +386,9 @@ final class NodeConnection implements ServerConnection {
 			if (LoginResolver.isMoved(failure)) {
 				end(ConnectionFailure.problem(failure));
 			}
+			else if (!this.ended && failure instanceof RedisCommandExecutionException) {
+				this.log.refused(ConnectionFailure.reason(failure));
+			}
 		}
 		else if (this.ended) {
 			batch.complete(new Answer.Unanswered("connection closed"));
@@ -403,6 +401,7 @@ final class NodeConnection implements ServerConnection {
 			}
 			if (!this.ended) {
 				this.tenure.served(batch.sentAt);
+				this.log.answered(batch.operations, result);
 			}
 		}
 	}

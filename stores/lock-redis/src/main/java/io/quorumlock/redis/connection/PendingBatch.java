@@ -62,4 +62,14 @@ final class PendingBatch {
 		}
 	}
 
+	/** Completes batches that were sent together, each with its part of the result. */
+	static void divide(List<PendingBatch> batches, BatchResult result) {
+		int first = 0;
+		for (PendingBatch batch : batches) {
+			int next = first + batch.operations.size();
+			batch.complete(result.part(first, next));
+			first = next;
+		}
+	}
+
 }

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import io.quorumlock.node.Answer;
+import io.quorumlock.node.NodeProblem;
 import io.quorumlock.redis.script.ServerError;
 import io.quorumlock.redis.script.ServerInfo;
 
@@ -23,7 +24,7 @@ final class ServerChangeDetector {
 
 	private final Supplier<CompletionStage<String>> info;
 
-	private final Consumer<String> end;
+	private final Consumer<NodeProblem> end;
 
 	private long incarnation = UNKNOWN;
 
@@ -34,7 +35,7 @@ final class ServerChangeDetector {
 	 * @param info sends {@code INFO}, and completes on the engine's thread
 	 * @param end ends the connection for a reason
 	 */
-	ServerChangeDetector(Supplier<CompletionStage<String>> info, Consumer<String> end) {
+	ServerChangeDetector(Supplier<CompletionStage<String>> info, Consumer<NodeProblem> end) {
 		this.info = info;
 		this.end = end;
 	}
@@ -44,7 +45,7 @@ final class ServerChangeDetector {
 		for (Answer answer : answers) {
 			if (answer instanceof Answer.Failed failed && failed.reason().equals(ServerError.REPLICA)) {
 				// With Sentinels, the next connection reaches the new primary
-				this.end.accept(ServerError.REPLICA);
+				this.end.accept(new NodeProblem(NodeProblem.Kind.OTHER, ServerError.REPLICA));
 				return;
 			}
 
@@ -66,7 +67,7 @@ final class ServerChangeDetector {
 			this.info.get().whenComplete((text, failure) -> {
 				this.asking = false;
 				if (failure == null && !run.equals(ServerInfo.parse(text).values().get("run_id"))) {
-					this.end.accept("another server has taken over behind the connection");
+					this.end.accept(NodeProblem.unreachable("another server has taken over behind the connection"));
 				}
 			});
 		}

@@ -16,23 +16,23 @@ local function incarnation_rules()
 		redis.pcall('PUBLISH', key .. ':channel:births', 'born')
 	end
 
-	-- The time since which a server without a status cannot have forgotten a lock. Keys are lost with the process, with
-	-- its role, by eviction or by commands that the server counts; otherwise that is the start of its process. A member of
-	-- a cluster may have got the slot a moment ago, without the keys.
+	-- The start of the process, if a server without a status cannot have forgotten a lock since then, and otherwise nil.
+	-- Keys are lost with the process, with its role, by eviction or by commands that the server counts. A member of a
+	-- cluster may have got the slot a moment ago, without the keys.
 	local function blank_since()
 		local info = redis.pcall('INFO', 'all')
 		if type(info) ~= 'string' then
-			return now
+			return nil
 		end
 		for _, command in ipairs({ 'flushall', 'flushdb', 'swapdb', 'debug', 'config|resetstat', 'config:' }) do
 			if string.find(info, 'cmdstat_' .. command, 1, true) then
-				return now
+				return nil
 			end
 		end
 		local uptime = match(info, 'uptime_in_seconds:(%d+)')
 		if not uptime or match(info, 'cluster_enabled:1') or not match(info, 'master_replid2:0+%s')
 			or not match(info, 'evicted_keys:0%s') then
-			return now
+			return nil
 		end
 		return now - math.max(tonumber(uptime) - 1, 0) * 1000000
 	end
@@ -67,8 +67,8 @@ local function node()
 	local began, votes, guard, swept, cursor, data, marker = match(value or '', '^(%d+) (%d+) (%d+) (%d+) (%d+) (%x+) (.*)$')
 	if not marker then
 		local start = incarnation_rules()
-		local since = value and now or start.blank_since()
-		start.begin_incarnation(since == now and 'emptied' or 'new', since, 0, 0, value, false)
+		local since = not value and start.blank_since()
+		start.begin_incarnation(since and 'new' or 'emptied', since or now, 0, 0, value, false)
 		return status
 	end
 	local flag, has_metadata = flag_of(marker), match(guard, '^0%d') ~= nil
