@@ -138,9 +138,8 @@ final class RedisStoreType implements StoreType {
 
 	@Override
 	public String advice() {
-		return "For locks in Redis 6.2 or later, add Redis to the application, or list servers such as "
-				+ "'redis://localhost:6379' in 'lock.nodes'. Redis needs the dependency 'io.lettuce:lettuce-core', "
-				+ "which 'lock-spring-boot-starter' includes and the light starter does not";
+		return "For locks in Redis 6.2 or later, list one server or a quorum of three in 'lock.nodes', each in the "
+				+ "form 'redis://localhost:6379', or add Spring Data Redis to the application";
 	}
 
 	@Override

@@ -38,11 +38,11 @@ public final class NoStorePolicy {
 
 	private static boolean hasFallback(ConfigurableListableBeanFactory beans) {
 		ClassLoader loader = beans.getBeanClassLoader();
-		return StoreTypes.load(loader)
-			.fallback()
-			.requiredClasses()
-			.stream()
-			.allMatch((type) -> ClassUtils.isPresent(type, loader));
+		return hasClient(StoreTypes.load(loader).fallback(), loader);
+	}
+
+	private static boolean hasClient(StoreType type, @Nullable ClassLoader loader) {
+		return type.requiredClasses().stream().allMatch((name) -> ClassUtils.isPresent(name, loader));
 	}
 
 	/**
@@ -94,15 +94,22 @@ public final class NoStorePolicy {
 
 	/**
 	 * Says how to use each of the supported stores, and how to run without locks. The
-	 * text has no full stop at the end.
+	 * fallback comes first if the application has its client. Otherwise it comes last,
+	 * with the way to get that client. The text has no full stop at the end.
 	 */
 	public static String advice() {
-		return StoreTypes.load(ClassUtils.getDefaultClassLoader())
-			.all()
+		ClassLoader loader = ClassUtils.getDefaultClassLoader();
+		StoreTypes types = StoreTypes.load(loader);
+		StoreType fallback = types.fallback();
+		String others = types.all()
 			.stream()
+			.filter((type) -> !type.isFallback())
 			.map(StoreType::advice)
-			.collect(Collectors.joining(". ", "",
-					". To run without locks, set 'lock.enabled=false'. In a test, add @AutoConfigureTestLocks"));
+			.collect(Collectors.joining(". "));
+		List<String> stores = hasClient(fallback, loader) ? List.of(fallback.advice(), others)
+				: List.of(others, fallback.advice(), fallback.absence().remedy());
+		return String.join(". ", stores)
+				+ ". To run without locks, set 'lock.enabled=false'. In a test, add @AutoConfigureTestLocks";
 	}
 
 }

@@ -10,6 +10,7 @@ import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.actuate.LockHealthContributorAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.store.NoStorePolicy;
 import io.quorumlock.spring.fake.Warnings;
 import io.quorumlock.testkit.FreePorts;
 import io.quorumlock.testkit.TestTimeouts;
@@ -21,6 +22,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.RuntimeBeanReference;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
+import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -99,13 +101,24 @@ class UnsupportedStoreTests {
 	@Test
 	void missingStoreIsExplained() {
 		assertThat(analysis(this.withoutRedis.withConfiguration(AutoConfigurations.of(RedisLockAutoConfiguration.class))
-			.withBean(Locked.class))).contains(ADVICE);
+			.withBean(Locked.class))).contains(ADVICE)
+			.containsSubsequence("For locks in Redis", "For locks in a store of your own", "For locks in a database")
+			.doesNotContain("light starter");
 	}
 
 	@Test
 	void missingStoreIsExplainedWithoutTheClientForRedis() {
 		assertThat(analysis(withUserOfLockManager(this.withoutRedis))).contains("no store for locks").contains(ADVICE);
 		assertThat(analysis(this.withoutRedis.withBean(Locked.class))).contains(ADVICE);
+	}
+
+	@Test
+	void applicationWithoutLettuceIsFirstToldOfTheStoresThatItCanUse() {
+		AtomicReference<String> advice = new AtomicReference<>();
+		new ApplicationContextRunner().withClassLoader(new FilteredClassLoader("io.lettuce."))
+			.run((context) -> advice.set(NoStorePolicy.advice()));
+		assertThat(advice.get()).contains(ADVICE)
+			.containsSubsequence("For locks in a database", "For locks in Redis", "Use 'lock-spring-boot-starter'");
 	}
 
 	/** The beans of this package would count as those of the library. */
