@@ -22,7 +22,7 @@ public enum Library {
 	RAW("Raw commands", false, (uris) -> new RawClient(uris, true)),
 
 	/** The same commands, without waiting for the release. */
-	BARE_REDLOCK("The limit", false, (uris) -> new RawClient(uris, false)),
+	BARE_REDLOCK("Bare Redlock", false, (uris) -> new RawClient(uris, false)),
 
 	/** Redisson; on several nodes its deprecated {@code RedissonRedLock}. */
 	REDISSON("Redisson", false, RedissonLockClient::withDefaults),

@@ -28,7 +28,7 @@ import org.redisson.Redisson;
 import org.springframework.boot.SpringBootVersion;
 import org.springframework.util.Assert;
 
-/** Compares an annotated method on a quorum with its limit and with Redisson. */
+/** Compares an annotated method on a quorum with a bare Redlock and Redisson. */
 public final class QuorumComparison {
 
 	/** The description of the method, for the top of the page. */
@@ -39,7 +39,7 @@ public final class QuorumComparison {
 
 			- **Quorum Lock** is a method with `@DistributedLock(name = "payments", key = "#orderId")` in a Spring
 			  Boot application with the default settings.
-			- **The limit** is a bare Redlock on Lettuce. It sends `SET NX PX` to all nodes at once, and waits for a
+			- **Bare Redlock** is written directly on Lettuce. It sends `SET NX PX` to all nodes at once, and waits for a
 			  majority. Like Quorum Lock, it does not wait for its release. It has no fencing token, no renewal, no
 			  waiting for a taken lock, and no protection against a node that restarts.
 			- **Redisson** is its deprecated `RedissonRedLock`, which asks one node after the other, and waits for
@@ -55,7 +55,7 @@ public final class QuorumComparison {
 			- A figure is the median of the rounds, with the smallest and the largest value in brackets.
 			- **Processor time** and **Allocation** are those of all Java threads of the application, for one call.
 			  They do not include the nodes.
-			- **Relative to** divides the calls per second by those of the limit in the same round. For a thread
+			- **Relative to** divides the calls per second by those of the bare Redlock in the same round. For a thread
 			  that **pauses** for 2 ms between its calls, it compares the median times instead, which leave the pauses
 			  out. Higher is better in both cases.
 			- **Failed calls** is the sum of all rounds.
@@ -167,7 +167,7 @@ public final class QuorumComparison {
 			.durations()
 			.column("Processor time [µs]", Round::processorMicros)
 			.column("Allocation [kB]", Round::allocatedKilobytes)
-			.ratio("Relative to the " + (situation.isContended() ? "baseline" : "limit"), reference, speed)
+			.ratio("Relative to the " + (situation.isContended() ? "baseline" : "bare Redlock"), reference, speed)
 			.total("Failed calls", Round::failedCalls);
 	}
 

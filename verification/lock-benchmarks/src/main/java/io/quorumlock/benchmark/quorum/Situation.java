@@ -53,7 +53,7 @@ enum Situation {
 
 	/**
 	 * Returns whether each thread is an instance of its own, and all want the same lock.
-	 * Only a baseline can be compared then, because the limit does not wait for a lock.
+	 * Only a baseline can be compared then, because the bare Redlock cannot wait.
 	 */
 	boolean isContended() {
 		return this == HAND_OVER || this == CROWD;
