@@ -12,7 +12,7 @@
 	<artifactId>lock-spring-boot-starter-light</artifactId>
 
 	<name>Quorum Lock Spring Boot Starter Light</name>
-	<description>The starter without a Redis client, for locks in a database or in the Redis of Spring Data</description>
+	<description>The starter without a Redis client, for locks in the Redis of Spring Data or in a database</description>
 
 	<properties>
 		<java-module.name>lock.spring.boot.starter.light</java-module.name>
