@@ -30,18 +30,6 @@ class FromShedLock {
 
 	}
 
-	static class Before {
-
-		// tag::shedlock-job-before[]
-		@Scheduled(cron = "0 0 3 * * *")
-		@SchedulerLock(name = "nightlyReport", lockAtMostFor = "30m", lockAtLeastFor = "1m")
-		public void nightlyReport() {
-			writeReport();
-		}
-		// end::shedlock-job-before[]
-
-	}
-
 	static class Between {
 
 		@Scheduled(cron = "0 0 3 * * *")

@@ -12,10 +12,20 @@ import org.springframework.stereotype.Service;
 @Service
 public class ImportService {
 
+	// tag::import-prices[]
 	@DistributedLock(name = "imports", key = "#supplier")
 	public Mono<Long> importPrices(String supplier) {
 		return download(supplier).concatMap(this::save).count();
 	}
+
+	private Mono<String> save(String article) {
+		return ReactiveLease.current().map((lease) -> {
+			lease.ensureHeld();
+			// Stands for a write that stores the token beside the data
+			return "Saved " + article + " with token " + lease.fencingToken().value();
+		});
+	}
+	// end::import-prices[]
 
 	@DistributedLock(name = "imports", key = "#supplier")
 	public Flux<String> importWithProgress(String supplier) {
@@ -25,14 +35,6 @@ public class ImportService {
 	private Flux<String> download(String supplier) {
 		// Stands for a call with WebClient, and takes nine seconds
 		return Flux.just("coffee", "tea", "cocoa").delayElements(Duration.ofSeconds(3));
-	}
-
-	private Mono<String> save(String article) {
-		return ReactiveLease.current().map((lease) -> {
-			lease.ensureHeld();
-			// Stands for a write that stores the token beside the data
-			return "Saved " + article + " with token " + lease.fencingToken().value();
-		});
 	}
 
 }

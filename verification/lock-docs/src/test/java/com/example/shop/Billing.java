@@ -2,11 +2,9 @@ package com.example.shop;
 
 import java.util.List;
 
-import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.JobName;
 import io.quorumlock.job.Jobs;
 
-import org.springframework.retry.annotation.Retryable;
 import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Service;
 
@@ -29,15 +27,6 @@ class Billing {
 	}
 	// end::named-items[]
 
-	// tag::retry[]
-	@Scheduled(cron = "0 0 2 * * *")
-	@DistributedLock("reminders")
-	@Retryable(maxAttempts = 3)
-	public void sendReminders() {
-		this.accounts.remindAll();
-	}
-	// end::retry[]
-
 	static class Accounts {
 
 		List<Long> findIds() {
@@ -45,9 +34,6 @@ class Billing {
 		}
 
 		void bill(Long id) {
-		}
-
-		void remindAll() {
 		}
 
 	}

@@ -26,12 +26,10 @@ class Imports {
 		this.lockManager = lockManager;
 	}
 
-	// tag::skip[]
 	@DistributedLock(name = "imports", key = "#supplier", onContention = OnContention.SKIP)
 	public Optional<Integer> importPrices(String supplier) {
 		return Optional.of(read(supplier).size());
 	}
-	// end::skip[]
 
 	// tag::long-work[]
 	@DistributedLock(name = "imports", key = "#supplier", maxHold = "10m")

@@ -50,8 +50,7 @@ final class FaultResults {
 			is missing from the balance.
 
 			With [fencing](guarantees.adoc#fencing), no library lost an update. Without fencing, every library lost
-			some, including Quorum Lock. [Guarantees and limits](guarantees.adoc#transactions) explains when your
-			transactions are fenced.
+			some, including Quorum Lock.
 
 			%s
 			The last column counts the updates that were lost although the library had given no warning before the
@@ -61,9 +60,8 @@ final class FaultResults {
 			only with fencing. In the other rows, "Redis" is a single node.
 
 			Other locks are sometimes available again sooner. After a crash of Redis or PostgreSQL, Quorum Lock waits
-			before it grants new locks, and the other libraries do not. When a holder dies, an advisory lock is free at
-			once, but a lock of Quorum Lock is free only when its lease has expired. See the [recovery
-			times](guarantees.adoc#recovery-times).
+			before it grants new locks, whereas the others may grant one that is still held. When a holder dies, an
+			advisory lock is free at once, but a lock of Quorum Lock is free only when its lease has expired.
 
 			%s
 			For MongoDB and etcd, add `-Dstores=mongodb-etcd`.

@@ -52,8 +52,7 @@ final class OperationResults {
 			They include the routine work of the idle instances, and vary widely. The machine was busy with other work.
 
 			%s
-			The command `.ci/deep fleet` takes a hundred instances through a rolling update and a crash of their
-			store. [Recovery](#recovery) has their time without locks.
+			[Recovery](#recovery) has the time without locks after a crash of the store.
 			""";
 
 	private static final String OVERHEAD = """

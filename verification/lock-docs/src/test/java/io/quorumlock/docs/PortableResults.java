@@ -1,7 +1,6 @@
 package io.quorumlock.docs;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,10 +29,9 @@ final class PortableResults {
 			The portable store has one connection, and its callers do not wait for a release to be confirmed. ShedLock
 			has a pool of 32 connections. The default isolation level of PostgreSQL is `SERIALIZABLE`.
 
-			In a burst, 1,000 threads ask for 1,000 new locks at the same moment. The next table counts the failed
-			calls of three bursts, and those of all rounds in the loops.
+			No call failed in the loops. In three bursts on each database, 1,000 threads asked for 1,000 new locks at
+			the same moment. The failed calls of all bursts were %s for Quorum Lock and %s for ShedLock.
 
-			%s
 			%s""";
 
 	private final ResultFile file = ResultFile.read("portable.md");
@@ -49,22 +47,22 @@ final class PortableResults {
 		Stream<List<String>> rates = ENGINES.stream()
 			.map((engine) -> row(engine,
 					LOADS.stream().map((load) -> table(engine, load).cell(OURS, "Relative to ShedLock"))));
-		Stream<List<String>> failures = ENGINES.stream()
-			.map((engine) -> row(engine, Stream.of(List.of("burst"), LOADS)
-				.flatMap((loads) -> Stream.of(OURS, "ShedLock").map((library) -> failures(engine, loads, library)))));
+		ResultsPage.require(failures(LOADS, OURS) + failures(LOADS, "ShedLock") == 0, "no call failed in the loops");
 		String versions = Stream.concat(ENGINES.stream().map((engine) -> "Server for " + engine), Stream.of("ShedLock"))
 			.map(this.file::fact)
 			.collect(Collectors.joining(", "));
-		return TEXT
-			.formatted(ResultsPage.table(row("Database", LOADS.stream()), 1, rates),
-					ResultsPage.table(List.of("Database", "Quorum Lock, bursts", "ShedLock, bursts",
-							"Quorum Lock, loops", "ShedLock, loops"), 1, failures),
-					ResultsPage.source(this.file, versions));
+		String table = ResultsPage.table(row("Database", LOADS.stream()), 1, rates);
+		long ours = failures(List.of("burst"), OURS);
+		long shedLock = failures(List.of("burst"), "ShedLock");
+		return TEXT.formatted(table, ours, shedLock, ResultsPage.source(this.file, versions));
 	}
 
-	private String failures(String engine, List<String> loads, String library) {
-		return String.format(Locale.ROOT, "%,.0f",
-				loads.stream().mapToDouble((load) -> table(engine, load).number(library, FAILED)).sum());
+	/** Returns the failed calls of a library on all databases together. */
+	private long failures(List<String> loads, String library) {
+		return ENGINES.stream()
+			.flatMap((engine) -> loads.stream().map((load) -> table(engine, load)))
+			.mapToLong((table) -> Math.round(table.number(library, FAILED)))
+			.sum();
 	}
 
 	private static List<String> row(String first, Stream<String> others) {

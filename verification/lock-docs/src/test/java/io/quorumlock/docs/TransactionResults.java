@@ -39,8 +39,7 @@ final class TransactionResults {
 			**A row lock is cheaper where it is enough.** It costs no further round trip, but protects only rows that
 			already exist, and only until the transaction ends. Quorum Lock adds one round trip for the lock, and
 			one for [fencing](guarantees.adoc#fencing), or two on MariaDB and MySQL. The other libraries were measured
-			without fencing. With the locks in Redis, Quorum Lock fences only if you set
-			`lock.fence-transactions: true`.
+			without fencing.
 
 			The next table shows the calls per second if 16 threads of two instances all want the same lock, with
 			local servers. ShedLock is missing because its callers cannot wait for a lock.
