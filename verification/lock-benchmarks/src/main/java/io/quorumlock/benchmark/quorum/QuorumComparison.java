@@ -39,7 +39,7 @@ public final class QuorumComparison {
 
 			- **Quorum Lock** is a method with `@DistributedLock(name = "payments", key = "#orderId")` in a Spring
 			  Boot application with the default settings.
-			- **Bare Redlock** is written directly on Lettuce. It sends `SET NX PX` to all nodes at once, and waits for a
+			- **Bare Redlock** uses Lettuce directly. It sends `SET NX PX` to all nodes at once, and waits for a
 			  majority. Like Quorum Lock, it does not wait for its release. It has no fencing token, no renewal, no
 			  waiting for a taken lock, and no protection against a node that restarts.
 			- **Redisson** is its deprecated `RedissonRedLock`, which asks one node after the other, and waits for
