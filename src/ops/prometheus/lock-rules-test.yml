@@ -61,6 +61,13 @@ tests:
         values: '0x10 1x20'
       - series: 'lock_renewal_margin_share{instance="a", node="redis-1:6379"}'
         values: '0.66x10 0.3x20'
+      - series: 'lock_renewal_margin_seconds_count{instance="a", node="redis-1:6379"}'
+        values: '0+3x30'
+      # This instance has renewed nothing since its last, late renewal
+      - series: 'lock_renewal_margin_share{instance="b", node="redis-1:6379"}'
+        values: '0.3x30'
+      - series: 'lock_renewal_margin_seconds_count{instance="b", node="redis-1:6379"}'
+        values: '9x30'
       - series: 'lock_node_quarantines_total{instance="a", node="redis-1:6379", cause="emptied"}'
         values: '0x10 1x20'
       - series: 'lock_clock_ahead_total{instance="a", node="redis-1:6379"}'
@@ -263,3 +270,99 @@ tests:
               runbook: Open /actuator/health/leadership on the instance to see which container has stopped, and look for the cause in the log. Remove the cause and restart the instance, or pause the role on it so that another instance consumes.
       - eval_time: 4m
         alertname: LockListenerStopped
+  # The first server stays out of sync. The second is new and later restarts, and the third is down
+  - interval: 1m
+    input_series:
+      - series: 'lock_node_in_sync{instance="a", node="redis-1:6379"}'
+        values: '1x4 0x40'
+      - series: 'lock_node_usable{instance="a", node="redis-1:6379"}'
+        values: '1x45'
+      - series: 'lock_node_in_sync{instance="a", node="redis-2:6379"}'
+        values: '0 0 1x7 0x25 1x9'
+      - series: 'lock_node_usable{instance="a", node="redis-2:6379"}'
+        values: '1x9 0 1x34'
+      - series: 'lock_node_in_sync{instance="a", node="redis-3:6379"}'
+        values: '0x45'
+      - series: 'lock_node_usable{instance="a", node="redis-3:6379"}'
+        values: '0x45'
+    alert_rule_test:
+      - eval_time: 34m
+        alertname: LockNodeNotInSync
+      - eval_time: 35m
+        alertname: LockNodeNotInSync
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, node: "redis-1:6379"}
+            exp_annotations:
+              summary: 'Instance a has seen the server redis-1:6379 out of sync for half an hour'
+              runbook: Do not restart another server of the store. Open /actuator/health/lock on the instance, where "syncDetail" says what the server is waiting for. See 'A server is not in sync' on the page 'Troubleshooting'.
+  # The deployment of a does not end. That of b takes 25 minutes, and a server of c is down
+  - interval: 1m
+    input_series:
+      - series: 'lock_instances_agree{instance="a"}'
+        values: '1x4 0x40'
+      - series: 'lock_node_usable{instance="a", node="redis-1:6379"}'
+        values: '1x45'
+      - series: 'lock_instances_agree{instance="b"}'
+        values: '1x4 0x25 1x14'
+      - series: 'lock_instances_agree{instance="c"}'
+        values: '0x45'
+      - series: 'lock_node_usable{instance="c", node="redis-1:6379"}'
+        values: '0x45'
+    alert_rule_test:
+      - eval_time: 34m
+        alertname: LockInstancesDisagree
+      - eval_time: 35m
+        alertname: LockInstancesDisagree
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a}
+            exp_annotations:
+              summary: 'Instance a has disagreed with another instance about the servers of the store for half an hour'
+              runbook: Open /actuator/health/lock on the instance, where "disagreement" says what differs. Finish the deployment, or give all instances the same lock.nodes and lock.quorum. Until then, do not restart a server of the store.
+  # One scrape that shows a conflict is enough
+  - interval: 1m
+    input_series:
+      - series: 'lock_conflict{instance="a"}'
+        values: '0 0 1 0x10'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: LockConflict
+      - eval_time: 5m
+        alertname: LockConflict
+        exp_alerts:
+          - exp_labels: {severity: critical, instance: a}
+            exp_annotations:
+              summary: 'Instance a and another instance may hold the same lock at the same time'
+              runbook: Open /actuator/health/lock on the instance, where "conflict" names the other instance. If the conflict has ended, search the log for it. Stop the instances that have the wrong store or the wrong lock.nodes, and check what both have written.
+      - eval_time: 8m
+        alertname: LockConflict
+  # A leader that shuts down has not lost its role
+  - interval: 1m
+    input_series:
+      - series: 'lock_leader_transitions_total{instance="a", role="reports", transition="revoked", cause="expired"}'
+        values: '0 0 1x10'
+      - series: 'lock_leader_transitions_total{instance="b", role="reports", transition="revoked", cause="shutdown"}'
+        values: '0 0 1x10'
+    alert_rule_test:
+      - eval_time: 1m
+        alertname: LockRoleLost
+      - eval_time: 2m
+        alertname: LockRoleLost
+        exp_alerts:
+          - exp_labels: {severity: warning, instance: a, role: reports, transition: revoked, cause: expired}
+            exp_annotations:
+              summary: 'Instance a has lost the role reports while it was the leader (cause: expired)'
+              runbook: The next leader may have begun while this one was still working. Check that the writes of that work are protected by the fencing token. To find the cause, look at the log of the instance, at pauses of its JVM, and at the store.
+      - eval_time: 8m
+        alertname: LockRoleLost
+  # A lock that a new instance has held since its first scrape has not been held for an hour
+  - interval: 1m
+    input_series:
+      - series: 'lock_held{instance="a", name="orders"}'
+        values: '1x60'
+      - series: 'lock_hold_seconds_count{instance="a", name="orders", outcome="released"}'
+        values: '0x60'
+    alert_rule_test:
+      - eval_time: 2m
+        alertname: LockHeldLong
+      - eval_time: 59m
+        alertname: LockHeldLong

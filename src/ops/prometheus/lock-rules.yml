@@ -27,6 +27,32 @@ groups:
         annotations:
           summary: 'Instance {{ $labels.instance }} cannot use the server {{ $labels.node }}, which is down or refuses writes'
           runbook: Open /actuator/health/lock on the instance to see the reason. If the server is down, start it. If it refuses writes, check whether it has become a replica, and whether its disk or memory is full.
+      # The next two states are normal while servers restart or a deployment changes them. Raise "for" if such a deployment, or your
+      # lock.restart-guard, lasts longer. A server that is down causes them too, but LockNodeUnusable reports that.
+      - alert: LockNodeNotInSync
+        expr: lock_node_in_sync == 0 and lock_node_usable == 1
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Instance {{ $labels.instance }} has seen the server {{ $labels.node }} out of sync for half an hour'
+          runbook: Do not restart another server of the store. Open /actuator/health/lock on the instance, where "syncDetail" says what the server is waiting for. See 'A server is not in sync' on the page 'Troubleshooting'.
+      - alert: LockInstancesDisagree
+        expr: lock_instances_agree == 0 unless ignoring (node) lock_node_usable == 0
+        for: 30m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Instance {{ $labels.instance }} has disagreed with another instance about the servers of the store for half an hour'
+          runbook: Open /actuator/health/lock on the instance, where "disagreement" says what differs. Finish the deployment, or give all instances the same lock.nodes and lock.quorum. Until then, do not restart a server of the store.
+      # A conflict may be short, so the alert outlasts it
+      - alert: LockConflict
+        expr: max_over_time(lock_conflict[5m]) > 0
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Instance {{ $labels.instance }} and another instance may hold the same lock at the same time'
+          runbook: Open /actuator/health/lock on the instance, where "conflict" names the other instance. If the conflict has ended, search the log for it. Stop the instances that have the wrong store or the wrong lock.nodes, and check what both have written.
       - alert: LockLeaseLost
         expr: increase(lock_lost_total{cause!="held_too_long"}[5m]) > 0
         labels:
@@ -34,16 +60,18 @@ groups:
         annotations:
           summary: 'Instance {{ $labels.instance }} has lost the lock {{ $labels.name }} while it was holding it (cause: {{ $labels.cause }})'
           runbook: Another instance may have run the same work at the same time. Check that the writes of that work are protected by the fencing token. To find the cause, look at the log and the audit events of the instance, at pauses of its JVM, and at the store.
+      # The share keeps its last value while an idle instance renews nothing
       - alert: LockRenewalMarginLow
-        expr: lock_renewal_margin_share < 0.4
+        expr: lock_renewal_margin_share < 0.4 and increase(lock_renewal_margin_seconds_count[5m]) > 0
         for: 1m
         labels:
           severity: warning
         annotations:
           summary: 'Instance {{ $labels.instance }} renews its leases on {{ $labels.node }} late, with only {{ $value | humanizePercentage }} of the lease time left'
           runbook: Normally, two thirds of the lease time are left at a renewal. Check lock_wakeups_late_seconds_max for pauses of the JVM, and check lock_node_latency_seconds and the CPU of the server for a slow store. Until you have removed the cause, a longer lock.lease-time makes the loss of a lock less likely.
+      # Without the offset, the alert would report an instance that has held a lock since its start a minute ago
       - alert: LockHeldLong
-        expr: min_over_time(lock_held[1h]) > 0 and sum without (outcome) (increase(lock_hold_seconds_count[1h])) == 0
+        expr: min_over_time(lock_held[1h]) > 0 and lock_held offset 1h > 0 and sum without (outcome) (increase(lock_hold_seconds_count[1h])) == 0
         labels:
           severity: info
         annotations:
@@ -57,6 +85,13 @@ groups:
         annotations:
           summary: 'The lock {{ $labels.name }} of {{ $labels.job }} moves from one instance to another {{ $value | humanize }} times a second'
           runbook: Each move takes at least one round trip to the store, during which nobody holds the lock. Do more work in each call, use more specific keys, or let one instance do all of this work. If the lock has the setting "retain", remove it, because it adds a round trip to each move.
+      - alert: LockRoleLost
+        expr: increase(lock_leader_transitions_total{transition="revoked", cause=~"quorum_lost|expired"}[5m]) > 0
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Instance {{ $labels.instance }} has lost the role {{ $labels.role }} while it was the leader (cause: {{ $labels.cause }})'
+          runbook: The next leader may have begun while this one was still working. Check that the writes of that work are protected by the fencing token. To find the cause, look at the log of the instance, at pauses of its JVM, and at the store.
       - alert: LockRoleWithoutLeader
         expr: max by (job, role) (lock_leader_status) == 0
         for: 2m

@@ -43,6 +43,8 @@ final class AgreementCheck {
 
 	private final List<String> returning = new ArrayList<>();
 
+	private volatile boolean lastAgreed;
+
 	AgreementCheck(String memberId, ListedNodes listed, PeerReports reports, Timers timers,
 			Supplier<InstanceQuery> newQuery) {
 		this.memberId = memberId;
@@ -59,6 +61,19 @@ final class AgreementCheck {
 			this.returning.remove(node);
 			this.recent.clear();
 		});
+	}
+
+	/** Compares the sets that the nodes have last reported, without asking them. */
+	void review(OwnNodeSet nodes) {
+		PeerNodeSet self = nodes.entry();
+		this.lastAgreed = nodes.registries().size() == this.listed.names().size()
+				&& this.reports.reported().stream().allMatch(self::agreesWith)
+				&& this.reports.conflicts(self).findAny().isEmpty();
+	}
+
+	/** Returns the result of the last {@link #review}. Any thread may call this. */
+	boolean lastAgreed() {
+		return this.lastAgreed;
 	}
 
 	/** Asks the nodes in use that are up, so that a node that hangs delays nothing. */

@@ -186,6 +186,14 @@ public final class NodeSetGuard {
 		return result;
 	}
 
+	/**
+	 * Returns whether this instance uses all its nodes, and found no instance with other
+	 * nodes or another quorum when it last registered. Any thread may call this.
+	 */
+	public boolean lastAgreed() {
+		return this.agreement.lastAgreed();
+	}
+
 	private InstanceQuery newQuery() {
 		Duration lifetime = member().lifetime();
 		return new InstanceQuery(lifetime, lifetime.dividedBy(this.ticksPerLifetime));
@@ -321,6 +329,7 @@ public final class NodeSetGuard {
 			used.registry.withdraw();
 			used.registry.end(reason);
 		}
+		this.agreement.review(this.nodes);
 		this.registered = this.nodes.entry();
 	}
 
@@ -380,6 +389,7 @@ public final class NodeSetGuard {
 		else {
 			this.reporter.review(this.nodes.entry());
 		}
+		this.agreement.review(this.nodes);
 		this.onRegistered.run();
 	}
 
@@ -438,6 +448,7 @@ public final class NodeSetGuard {
 			used.registry = null;
 			used.lostAt = this.ticks;
 			this.reports.lost(node);
+			this.agreement.review(this.nodes);
 		}
 	}
 

@@ -140,8 +140,7 @@ class ApplicationRecordTests {
 		registry.getMeters()
 			.stream()
 			.map(Meter::getId)
-			// Those of transitions exist once there was one
-			.filter((meter) -> meter.getName().startsWith("lock.") && meter.getTag("transition") == null)
+			.filter((meter) -> meter.getName().startsWith("lock."))
 			.forEach((meter) -> meter.getTags()
 				.stream()
 				.filter((tag) -> !tag.getKey().matches("name|node|role|job"))

@@ -21,20 +21,19 @@ final class MetersPage {
 			= Meters
 			// Written by GeneratedPageTests from LockMeters. Do not edit.
 
-			If your application uses Micrometer, the library registers the meters on this page. The enum `LockMeters`
-			lists them for use in code. xref:operations.adoc#metrics[Operations] explains how to monitor an application
-			with them.
+			If your application uses Micrometer, the library registers these meters, which the enum `LockMeters` lists for
+			use in code. xref:operations.adoc#metrics[Operations] explains how to monitor them.
 
 			[#locks]
 			== Locks
 
-			The meters of a lock appear with its first call. The tag `name` contains the name of the lock but never its
-			key, so the number of meters does not grow with your data.
+			The meters of an annotated lock exist from startup. Those of any other lock appear with its first call, so
+			Prometheus sees no increase for what happens before its next scrape. A lock's key is never a tag.
 
 			%s
-			The tag `cause` of `lock.lost` says why the lock was lost:
+			The tag `cause` of `lock.lost` says xref:troubleshooting.adoc#lost-lock[why the lock was lost]:
+			%s.
 
-			%s
 			[#store]
 			== The store
 
@@ -53,8 +52,8 @@ final class MetersPage {
 			instances. A round of `forEach` counts as one run. xref:operations.adoc#job-states[Operations] explains when
 			a job is overdue.
 
-			The jobs of xref:jobs.adoc#schedule[`Jobs.schedule`] that have the same name share their meters, because
-			a key is never a tag. Each gauge has the highest value among these jobs.
+			The jobs of xref:jobs.adoc#schedule[`Jobs.schedule`] that have the same name share their meters, and each
+			gauge has the highest value among them.
 
 			%s
 			Collecting the metrics causes no call to the store, because each instance refreshes what it knows about a
@@ -66,8 +65,7 @@ final class MetersPage {
 			[#leaders]
 			== Leaders
 
-			The gauges of a xref:glossary.adoc#role[role] exist from the moment when the application is ready, and its
-			counters and timers appear with their first value.
+			The meters of a xref:glossary.adoc#role[role] exist once the application is ready, except `lock.leader.skipped`.
 
 			%s""";
 
@@ -75,7 +73,7 @@ final class MetersPage {
 	}
 
 	static String text() {
-		return PAGE.formatted(meters(Section.LOCKS), causes(LossCause.class), meters(Section.STORE),
+		return PAGE.formatted(meters(Section.LOCKS), values(LossCause.class), meters(Section.STORE),
 				causes(QuarantineCause.class), meters(Section.JOBS), meters(Section.LEADERS));
 	}
 
@@ -96,6 +94,12 @@ final class MetersPage {
 			.collect(Collectors.joining(","));
 		return "\n| `%s`\n| %s\n|%s\n| %s\n".formatted(meter.getName(), lowerCase(meter.getType()), tags,
 				Javadoc.asciidoc(registered.getDescription()));
+	}
+
+	private static String values(Class<? extends Enum<?>> type) {
+		return Arrays.stream(type.getEnumConstants())
+			.map((value) -> "`" + lowerCase(value) + "`")
+			.collect(Collectors.joining(", "));
 	}
 
 	private static String causes(Class<? extends Enum<?>> type) {

@@ -114,7 +114,8 @@ final class ServerProcesses {
 		return new IllegalStateException(this.name + " ended with " + process.exitValue() + ":\n" + output());
 	}
 
-	private void remove() {
+	/** Kills the processes, and deletes the directory. */
+	void remove() {
 		this.newestFirst.forEach(Signals::kill);
 		Directories.delete(this.directory);
 	}

@@ -14,17 +14,20 @@ import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.leader.LeaderInspection;
 import io.quorumlock.spring.listener.RoleContainers;
+import io.quorumlock.spring.lock.advice.LockInspection;
 import io.quorumlock.spring.method.AnnotatedMethodScanner;
 import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.spring.metrics.binder.JobMetrics;
 import io.quorumlock.spring.metrics.binder.LeadershipMetrics;
 import io.quorumlock.spring.metrics.binder.LockMetrics;
+import io.quorumlock.spring.metrics.binder.LockMetrics.OtherInstances;
 import io.quorumlock.spring.observation.LockObservation;
 import io.quorumlock.spring.schedule.run.JobCoordinator;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
@@ -69,8 +72,15 @@ public final class LockMetricsAutoConfiguration {
 	@Bean("io.quorumlock.lockMetrics")
 	@ConditionalOnMissingBean
 	@ConditionalOnSingleCandidate(QuorumLockManager.class)
-	LockMetrics lockMetrics(QuorumLockManager lockManager) {
-		return new LockMetrics(lockManager.engine());
+	LockMetrics lockMetrics(QuorumLockManager lockManager, ObjectProvider<AnnotatedMethodScanner> scanner,
+			ConfigurableListableBeanFactory beans) {
+		OtherInstances others = ConnectedNodesFinder.find(beans)
+			.map((nodes) -> new OtherInstances(nodes::lastAgreed, () -> nodes.conflict() != null))
+			.orElse(null);
+		return new LockMetrics(lockManager.engine(), () -> {
+			AnnotatedMethodScanner found = scanner.getIfAvailable();
+			return (found != null) ? found.inspection(LockInspection.class).names() : Set.of();
+		}, others);
 	}
 
 	@Bean("io.quorumlock.lockLeadershipMetrics")

@@ -191,6 +191,14 @@ public final class ConnectedNodes implements LeaseNodes, AutoCloseable {
 		return this.context.guard().conflict();
 	}
 
+	/**
+	 * Returns whether all instances used the same nodes and quorum when this instance
+	 * last registered. It asks no node.
+	 */
+	public boolean lastAgreed() {
+		return this.context.guard().lastAgreed();
+	}
+
 	/** Asks the nodes which instances are registered. */
 	public CompletableFuture<List<RegisteredInstance>> readInstances() {
 		return this.context.guard().readInstances();

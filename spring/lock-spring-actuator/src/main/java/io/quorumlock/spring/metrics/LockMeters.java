@@ -86,6 +86,10 @@ public enum LockMeters implements MeterDocumentation {
 			"1 while the node is quarantined or the instances use different servers for it, and 0 otherwise.",
 			Type.GAUGE, Tag.NODE),
 
+	NODE_IN_SYNC("lock.node.in.sync",
+			"1 if the node of a Redis quorum is usable and in sync, and 0 otherwise. Other stores give it no value.",
+			Type.GAUGE, Tag.NODE),
+
 	NODE_RESTARTS("lock.node.restarts", "How often the node was quarantined, whatever the cause.", Type.COUNTER,
 			Tag.NODE),
 
@@ -101,6 +105,14 @@ public enum LockMeters implements MeterDocumentation {
 			Type.GAUGE),
 
 	NODES_QUORUM("lock.nodes.quorum", "How many votes a lease needs.", Type.GAUGE),
+
+	INSTANCES_AGREE("lock.instances.agree",
+			"1 if all instances use the same nodes and quorum, and 0 if they differ or a node is disconnected.",
+			Type.GAUGE),
+
+	CONFLICT("lock.conflict",
+			"1 while locks may be held twice, because another instance uses another store or conflicting nodes.",
+			Type.GAUGE),
 
 	AUDIT_BROKEN("lock.audit.broken", "At how many places the audit log had been changed at the last check.",
 			Type.GAUGE),

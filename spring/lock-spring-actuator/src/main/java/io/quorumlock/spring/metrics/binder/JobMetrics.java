@@ -1,6 +1,7 @@
 package io.quorumlock.spring.metrics.binder;
 
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,13 +30,6 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
  * jobs of one name share their meters.
  */
 public final class JobMetrics implements JobListener, SmartInitializingSingleton {
-
-	/**
-	 * The outcomes whose timers exist from the start, because a monitoring system cannot
-	 * see the first increase of a series that does not begin at zero.
-	 */
-	private static final List<Outcome> USUAL_OUTCOMES = List.of(Outcome.SUCCEEDED, Outcome.FAILED, Outcome.CUT_SHORT,
-			Outcome.SKIPPED);
 
 	private final MeterRegistry registry;
 
@@ -77,7 +71,9 @@ public final class JobMetrics implements JobListener, SmartInitializingSingleton
 					read(job, (status) -> JobFailureRule.of(status.runs()).size()))
 			.tag(Tag.JOB.asString(), job)
 			.register(this.registry);
-		USUAL_OUTCOMES.forEach((outcome) -> timer(job, outcome));
+		// A monitoring system would not see an increase in a timer that the first run
+		// creates
+		EnumSet.complementOf(EnumSet.of(Outcome.RUNNING)).forEach((outcome) -> timer(job, outcome));
 	}
 
 	@Override

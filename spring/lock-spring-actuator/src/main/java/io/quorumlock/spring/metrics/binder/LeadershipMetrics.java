@@ -2,6 +2,7 @@ package io.quorumlock.spring.metrics.binder;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -16,6 +17,7 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.TimeGauge;
 import io.micrometer.core.instrument.Timer;
+import io.quorumlock.election.GrantCause;
 import io.quorumlock.election.Leader;
 import io.quorumlock.election.LeaderChanged;
 import io.quorumlock.election.LeaderElection;
@@ -23,6 +25,7 @@ import io.quorumlock.election.LeadershipEvent;
 import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.LeadershipRevoked;
 import io.quorumlock.election.LeadershipRevoking;
+import io.quorumlock.election.RevokeCause;
 import io.quorumlock.election.RoleStatus;
 import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.spring.metrics.LockMeters.Tag;
@@ -38,6 +41,13 @@ import org.springframework.context.event.EventListener;
  * ready, or at the role's first event.
  */
 public final class LeadershipMetrics {
+
+	private static final String GRANTED = "granted";
+
+	private static final String REVOKED = "revoked";
+
+	private static final List<LockMeters> TIMERS = List.of(LockMeters.LEADER_EVENT_LAG, LockMeters.LEADER_DRAIN,
+			LockMeters.LEADER_HANDOVER, LockMeters.LEADER_VACANCY);
 
 	private final MeterRegistry registry;
 
@@ -85,13 +95,13 @@ public final class LeadershipMetrics {
 		Instant now = this.ticker.now();
 		record(LockMeters.LEADER_EVENT_LAG, role, event.timestamp(), now);
 		if (event instanceof LeadershipGranted granted) {
-			transition(role, "granted", granted.cause());
+			transition(role, GRANTED, granted.cause()).increment();
 		}
 		else if (event instanceof LeadershipRevoking) {
 			this.departures.put(role, new Departure(event.timestamp(), null));
 		}
 		else if (event instanceof LeadershipRevoked revoked) {
-			transition(role, "revoked", revoked.cause());
+			transition(role, REVOKED, revoked.cause()).increment();
 			record(LockMeters.LEADER_DRAIN, role, departure.began(), event.timestamp());
 			this.departures.put(role, new Departure(departure.began(), event.timestamp()));
 		}
@@ -102,19 +112,21 @@ public final class LeadershipMetrics {
 		}
 	}
 
-	private void transition(String role, String transition, Enum<?> cause) {
-		Counter.builder(LockMeters.LEADER_TRANSITIONS.getName())
+	private Counter transition(String role, String transition, Enum<?> cause) {
+		return Counter.builder(LockMeters.LEADER_TRANSITIONS.getName())
 			.tags(tags(role).and(Tag.TRANSITION.asString(), transition)
 				.and(Tag.CAUSE.asString(), LockMeters.value(cause)))
-			.register(this.registry)
-			.increment();
+			.register(this.registry);
+	}
+
+	private Timer timer(LockMeters meter, String role) {
+		return Timer.builder(meter.getName()).tags(tags(role)).register(this.registry);
 	}
 
 	private void record(LockMeters meter, String role, @Nullable Instant from, Instant to) {
 		if (from != null) {
 			Duration time = Duration.between(from, to);
-			Timer timer = Timer.builder(meter.getName()).tags(tags(role)).register(this.registry);
-			timer.record(time.isNegative() ? Duration.ZERO : time);
+			timer(meter, role).record(time.isNegative() ? Duration.ZERO : time);
 		}
 	}
 
@@ -129,6 +141,15 @@ public final class LeadershipMetrics {
 					(source) -> source.leadership(role).status().trustRemaining().toNanos())
 			.tags(tags(role))
 			.register(this.registry);
+		// Register all series now. A monitoring system would not see an increase in a
+		// counter that the first loss creates
+		for (GrantCause cause : GrantCause.values()) {
+			transition(role, GRANTED, cause);
+		}
+		for (RevokeCause cause : RevokeCause.values()) {
+			transition(role, REVOKED, cause);
+		}
+		TIMERS.forEach((meter) -> timer(meter, role));
 		return Departure.NONE;
 	}
 

@@ -24,6 +24,7 @@ import io.quorumlock.quorum.engine.LockMonitor;
 import io.quorumlock.spring.metrics.LockMeters;
 import io.quorumlock.spring.metrics.LockMeters.Tag;
 import io.quorumlock.status.NodeStatistics;
+import io.quorumlock.status.NodeSyncStatus;
 
 /**
  * The meters for each node of the store, which is the database or a Redis server.
@@ -130,11 +131,25 @@ final class NodeMeters {
 					(statistics) -> state.equalsIgnoreCase(statistics.breaker()));
 		}
 		flag(LockMeters.NODE_QUARANTINED, tags(node), node, NodeStatistics::quarantined);
+		if (this.monitor.nodes().size() > 1) {
+			Gauge.builder(LockMeters.NODE_IN_SYNC.getName(), () -> inSync(node))
+				.tags(tags(node))
+				.register(this.registry);
+		}
 		Gauge
 			.builder(LockMeters.RENEWAL_MARGIN_SHARE.getName(), this.shares,
 					(shares) -> shares.getOrDefault(node, Double.NaN))
 			.tags(tags(node))
 			.register(this.registry);
+	}
+
+	/** A node that does not answer may have lost its data since its last answer. */
+	private double inSync(String name) {
+		NodeSyncStatus status = this.monitor.syncStatus().get(name);
+		if (status == null) {
+			return Double.NaN;
+		}
+		return (status.inSync() && answers(node(name))) ? 1 : 0;
 	}
 
 	private void failures(String node, String reason, ToDoubleFunction<NodeStatistics> count) {
@@ -155,9 +170,13 @@ final class NodeMeters {
 	}
 
 	private static boolean votes(NodeStatistics node) {
+		return answers(node) && !node.quarantined();
+	}
+
+	private static boolean answers(NodeStatistics node) {
 		// The breaker alone is not enough: calls to a disconnected node are never sent,
 		// so they do not open it
-		return node.connected() && !node.quarantined() && !OPEN.equalsIgnoreCase(node.breaker());
+		return node.connected() && !OPEN.equalsIgnoreCase(node.breaker());
 	}
 
 	private static double latencyNanos(NodeStatistics node) {

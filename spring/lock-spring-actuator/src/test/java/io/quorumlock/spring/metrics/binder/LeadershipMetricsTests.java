@@ -79,6 +79,21 @@ class LeadershipMetricsTests {
 	}
 
 	@Test
+	void metersAreThereBeforeWhatTheyCount() {
+		this.metrics.onReady();
+		int before = this.meters.getMeters().size();
+		for (GrantCause cause : GrantCause.values()) {
+			this.metrics.onEvent(new LeadershipGranted(stamp(0), null, cause));
+		}
+		for (RevokeCause cause : RevokeCause.values()) {
+			this.metrics.onEvent(new LeadershipRevoking(stamp(100), cause, START, 1));
+			this.metrics.onEvent(new LeadershipRevoked(stamp(400), cause, true, 0));
+		}
+		this.metrics.onEvent(new LeaderChanged(stamp(450), "this"));
+		assertThat(this.meters.getMeters()).hasSize(before);
+	}
+
+	@Test
 	void measuresAHandOver() {
 		this.election.statuses.put("reports", new RoleStatus("reports", LeadershipState.STANDBY, true, Set.of(), null,
 				Duration.ZERO, 0, List.of(), List.of(), Duration.ZERO));
@@ -90,8 +105,10 @@ class LeadershipMetricsTests {
 		assertThat(seconds("lock.leader.handover")).isEqualTo(0.35);
 		assertThat(seconds("lock.leader.vacancy")).isEqualTo(0.05);
 		assertThat(this.meters.get("lock.leader.handover").timer().count()).isEqualTo(1);
-		assertThat(this.meters.get("lock.leader.transitions").tag("transition", "revoked").counter().count())
-			.isEqualTo(1);
+		assertThat(this.meters.get("lock.leader.transitions")
+			.tags("transition", "revoked", "cause", "shutdown")
+			.counter()
+			.count()).isEqualTo(1);
 		assertThat(gauge("lock.leader.known")).isZero();
 	}
 

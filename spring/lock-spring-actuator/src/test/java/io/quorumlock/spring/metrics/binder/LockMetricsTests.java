@@ -218,6 +218,12 @@ class LockMetricsTests {
 	}
 
 	@Test
+	void nodeOfAnotherStoreThanRedisIsNotReportedAsOutOfSync() {
+		this.cluster.pass(Duration.ofMinutes(1));
+		assertThat(value("lock.node.in.sync", "node", this.engine.monitor().nodes().get(0).name())).isNaN();
+	}
+
+	@Test
 	void keysMakeNoMeters() {
 		acquire("1", Duration.ZERO);
 		this.cluster.pass(SECOND);

@@ -106,7 +106,7 @@ class OperationsFilesTests {
 	@Test
 	void eachAlertHasASeverityAndARunbook() throws IOException {
 		List<String> alerts = Stream.of(Files.readString(RULES).split("- alert: ")).skip(1).toList();
-		assertThat(alerts).hasSize(16);
+		assertThat(alerts).hasSize(20);
 		for (String alert : alerts) {
 			assertThat(alert).containsPattern("severity: (critical|warning|info)\\s");
 			assertThat(alert).containsPattern("runbook: \\S");

@@ -213,6 +213,11 @@ public final class LockInspection extends MethodInspection<LockDefinition> {
 		});
 	}
 
+	/** Returns the names of the locks of all annotated methods. */
+	public Set<String> names() {
+		return Set.copyOf(this.used.keySet());
+	}
+
 	/**
 	 * Returns the effective durations of all annotated methods, by lock name and method.
 	 */
