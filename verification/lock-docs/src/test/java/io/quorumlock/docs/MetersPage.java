@@ -21,8 +21,8 @@ final class MetersPage {
 			= Meters
 			// Written by GeneratedPageTests from LockMeters. Do not edit.
 
-			If your application uses Micrometer, the library registers these meters, which the enum `LockMeters` lists for
-			use in code. xref:operations.adoc#metrics[Operations] explains how to monitor them.
+			If your application uses Micrometer, the library registers these meters, which the enum `LockMeters`
+			lists for use in code. xref:operations.adoc#metrics[Operations] explains how to monitor them.
 
 			[#locks]
 			== Locks
@@ -65,7 +65,8 @@ final class MetersPage {
 			[#leaders]
 			== Leaders
 
-			The meters of a xref:glossary.adoc#role[role] exist once the application is ready, except `lock.leader.skipped`.
+			The meters of a xref:glossary.adoc#role[role] exist once the application is ready, except
+			`lock.leader.skipped`.
 
 			%s""";
 

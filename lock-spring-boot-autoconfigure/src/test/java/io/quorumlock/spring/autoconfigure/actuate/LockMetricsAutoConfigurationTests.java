@@ -1,12 +1,18 @@
 package io.quorumlock.spring.autoconfigure.actuate;
 
+import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
+import io.quorumlock.spring.autoconfigure.Unhurried;
+import io.quorumlock.spring.autoconfigure.jdbc.JdbcLockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.redis.RedisLockAutoConfiguration;
+import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FreePorts;
+import io.quorumlock.testkit.PostgresDatabase;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.MetricsAutoConfiguration;
 import org.springframework.boot.micrometer.metrics.autoconfigure.export.prometheus.PrometheusMetricsExportAutoConfiguration;
@@ -32,6 +38,24 @@ class LockMetricsAutoConfigurationTests {
 					.contains("# HELP lock_nodes_quorum How many votes a lease needs.")
 					.allSatisfy((line) -> assertThat(line).matches("# HELP \\S+ \\S.*"));
 			});
+	}
+
+	@Test
+	void instanceOnADatabaseAgreesAndHasNothingToSync() {
+		try (PostgresDatabase database = PostgresDatabase.create()) {
+			new ApplicationContextRunner().withInitializer(new Unhurried())
+				.withConfiguration(AutoConfigurations.of(MetricsAutoConfiguration.class,
+						PrometheusMetricsExportAutoConfiguration.class, DataSourceAutoConfiguration.class,
+						CompositeMeterRegistryAutoConfiguration.class, LockAutoConfiguration.class,
+						JdbcLockAutoConfiguration.class, LockMetricsAutoConfiguration.class))
+				.withPropertyValues("spring.datasource.url=" + database.url())
+				.run((context) -> {
+					MeterRegistry meters = context.getBean(MeterRegistry.class);
+					Await.until("it agrees", () -> meters.get("lock.instances.agree").gauge().value() == 1);
+					assertThat(meters.get("lock.conflict").gauge().value()).isZero();
+					assertThat(meters.find("lock.node.in.sync").gauges()).isEmpty();
+				});
+		}
 	}
 
 }

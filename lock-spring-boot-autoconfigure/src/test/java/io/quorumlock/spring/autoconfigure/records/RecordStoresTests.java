@@ -157,6 +157,7 @@ class RecordStoresTests {
 		MeterRegistry meters = two.getBean(MeterRegistry.class);
 		two.getBean(LockMetrics.class).bindTo(meters);
 		assertThat(meters.get("lock.node.usable").tag("node", store).gauge().value()).isOne();
+		Await.until("the instances agree", () -> meters.get("lock.instances.agree").gauge().value() == 1);
 		Lease lease = locks(one).acquire(LeaseRequest.of("orders", "42"));
 		Await.until("the console shows the store, both instances, the other one's lock, the role and the job", () -> {
 			String page = Requests.get(two, "/actuator/lockconsole").join().body();
