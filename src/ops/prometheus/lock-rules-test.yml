@@ -70,6 +70,8 @@ tests:
         values: '9x30'
       - series: 'lock_node_quarantines_total{instance="a", node="redis-1:6379", cause="emptied"}'
         values: '0x10 1x20'
+      - series: 'lock_node_quarantines_total{instance="a", node="redis-2:6379", cause="new"}'
+        values: '0x10 1x20'
       - series: 'lock_clock_ahead_total{instance="a", node="redis-1:6379"}'
         values: '0x10 3x20'
     alert_rule_test:

@@ -116,7 +116,7 @@ groups:
           summary: 'The role {{ $labels.role }} of {{ $labels.job }} has changed its leader {{ $value }} times in ten minutes'
           runbook: Look at the label "cause" of lock_leader_transitions_total. If leaders lose the role, look for pauses of their JVMs and for problems of the store. If they hand it over on purpose, check lock.leader.priority, lock.leader.min-tenure and lock.leader.max-tenure.
       - alert: LockNodeRestarted
-        expr: increase(lock_node_quarantines_total[10m]) > 0
+        expr: increase(lock_node_quarantines_total{cause!="new"}[10m]) > 0
         labels:
           severity: warning
         annotations:
