@@ -48,6 +48,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * the times.
  */
 @RealTime
+// The shop is a function, and the answers to most of its commands do not matter
+@SuppressWarnings("ReturnValueIgnored")
 class FullHeapTests {
 
 	private final SplittableRandom random = new SplittableRandom(Cases.seed());
