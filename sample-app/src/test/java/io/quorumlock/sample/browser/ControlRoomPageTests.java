@@ -67,8 +67,8 @@ class ControlRoomPageTests {
 		this.page.click("#B [data-action=pause]");
 		this.page.await("the loss",
 				() -> this.page.text("#lock-losses").contains("expired while this process was paused"));
-		this.page.await("the refusal", () -> this.page.text("#news").contains("rolled back"));
-		assertThat(this.page.text("#news")).contains("A transfer of B");
+		this.page.await("the refusal", () -> this.page.text("#news").contains("A transfer of B"));
+		assertThat(this.page.text("#news")).containsPattern("A transfer of B .* was rolled back");
 		this.page.await("a wrong total", () -> this.page.text("[data-ledger=unguarded]").contains("wrong by"));
 		assertThat(this.page.text("[data-ledger=guarded]")).contains("right");
 		this.page.await("a lock", () -> !this.page.all("[data-lock]").isEmpty());
