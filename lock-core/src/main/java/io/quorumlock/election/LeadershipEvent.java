@@ -8,7 +8,9 @@ import java.time.Instant;
  * The events of a role are delivered in order, on a thread that belongs to that role. A
  * slow listener therefore cannot delay the renewal of leases. An event is delivered after
  * the state has changed, so use {@link #isCurrent()} to find out whether it has changed
- * again since.
+ * again since. If you campaign while the application starts, a listener that does not
+ * exist yet gets the events later, on another thread, and the warm-up does not wait for
+ * it.
  * <p>
  * You can rely on the following rules for the events of a role, whatever fails:
  * <ul>

@@ -12,6 +12,10 @@
  * {@link LockListener}. The library calls that bean on the thread on which the event
  * occurs.
  * <p>
+ * While the application starts, a listener that does not exist yet gets the events later,
+ * in their order, on the thread {@code lock-startup-events}. A bean may wait for an event
+ * during the start only if the listener of that event already exists.
+ * <p>
  * With Spring Boot Actuator, the library also publishes audit events of these types:
  * <ul>
  * <li>{@code LOCK_ACQUIRED}, {@code LOCK_RELEASED}: This instance acquires a lock from

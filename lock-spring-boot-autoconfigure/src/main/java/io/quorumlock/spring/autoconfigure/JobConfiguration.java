@@ -11,6 +11,7 @@ import io.quorumlock.election.LeaderElection;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.LeaseNodes;
+import io.quorumlock.spring.event.StartupEventPublisher;
 import io.quorumlock.spring.lock.advice.LockTimes;
 import io.quorumlock.spring.method.job.JobRunLocks;
 import io.quorumlock.spring.method.job.JobSupport;
@@ -116,7 +117,7 @@ class JobConfiguration {
 	@Bean(JobCoordinator.JOBS_BEAN_NAME)
 	CoordinatedJobs lockJobs(JobCoordinator lockScheduledRuns, ObjectProvider<LeaseNodes> nodes) {
 		return new CoordinatedJobs(lockScheduledRuns.registry(), this.dynamicJobs, this.items, this.requests,
-				this.store, this.time, this.context,
+				this.store, this.time, this.context, new StartupEventPublisher(this.context),
 				() -> nodes.stream().flatMap((each) -> each.pauseWarnings().stream()).toList());
 	}
 

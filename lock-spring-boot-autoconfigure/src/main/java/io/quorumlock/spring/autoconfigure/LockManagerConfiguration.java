@@ -20,6 +20,7 @@ import io.quorumlock.spring.boot.BeanNames;
 import io.quorumlock.spring.boot.BootVersion;
 import io.quorumlock.spring.event.LockAuditor;
 import io.quorumlock.spring.event.LockEventPublisher;
+import io.quorumlock.spring.event.StartupEventPublisher;
 import io.quorumlock.spring.time.CallbackThreads;
 import io.quorumlock.spring.time.SystemTimeSource;
 import io.quorumlock.spring.time.TimeSource;
@@ -33,7 +34,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnResource;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnSingleCandidate;
 import org.springframework.boot.autoconfigure.condition.SearchStrategy;
-import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
@@ -55,14 +55,14 @@ class LockManagerConfiguration {
 	// published.
 	@Bean("io.quorumlock.lockEventPublisher")
 	@ConditionalOnMissingBean
-	LockEventPublisher lockEventPublisher(ApplicationEventPublisher publisher, ObjectProvider<LockAuditor> auditor,
+	LockEventPublisher lockEventPublisher(ConfigurableApplicationContext context, ObjectProvider<LockAuditor> auditor,
 			LockProperties properties, TimeSource time) {
 		LockAuditor found = auditor.getIfAvailable();
 		if (found == null && properties.audit().type() != Audit.Type.NONE) {
 			throw new InvalidLockPropertyException("lock.audit.type", properties.audit().type(),
 					"audit events need Spring Boot Actuator", "Add 'spring-boot-starter-actuator'");
 		}
-		return new LockEventPublisher(publisher, found, time);
+		return new LockEventPublisher(new StartupEventPublisher(context), found, time);
 	}
 
 	/**

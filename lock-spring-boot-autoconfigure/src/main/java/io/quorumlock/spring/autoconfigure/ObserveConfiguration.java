@@ -4,13 +4,14 @@ import java.util.Locale;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.quorumlock.spring.autoconfigure.condition.ConditionalOnSetting;
+import io.quorumlock.spring.event.StartupEventPublisher;
 import io.quorumlock.spring.lock.LockWouldHaveBlocked;
 import io.quorumlock.spring.lock.advice.WouldHaveBlockedReporter;
 import io.quorumlock.spring.time.TimeSource;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
@@ -29,8 +30,8 @@ class ObserveConfiguration {
 	// Not lazy, because this bean logs at startup that locks are not enforced.
 	@Bean("io.quorumlock.lockBlockReports")
 	@Lazy(false)
-	WouldHaveBlockedReporter lockBlockReports(ApplicationEventPublisher publisher, TimeSource time) {
-		return new WouldHaveBlockedReporter(publisher::publishEvent, time);
+	WouldHaveBlockedReporter lockBlockReports(ConfigurableApplicationContext context, TimeSource time) {
+		return new WouldHaveBlockedReporter(new StartupEventPublisher(context)::publishEvent, time);
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -8,13 +8,14 @@ import io.quorumlock.spring.autoconfigure.legacy.FormerBeanNames;
 import io.quorumlock.spring.autoconfigure.properties.LockProperties;
 import io.quorumlock.spring.autoconfigure.properties.LockSettings;
 import io.quorumlock.spring.autoconfigure.store.StoreTypes;
+import io.quorumlock.spring.event.StartupEventPublisher;
 import io.quorumlock.test.TestLocks;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.AutoConfigureOrder;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.context.ApplicationEventPublisher;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
@@ -33,15 +34,17 @@ import org.springframework.util.ClassUtils;
 @Import(FormerBeanNames.class)
 public final class TestLocksAutoConfiguration {
 
+	private static final String ELECTION = "io.quorumlock.lockLeaderElection";
+
 	// Uses as many nodes as production does, so that a configured 'lock.quorum' stays
 	// valid
 	@Bean("io.quorumlock.testLocks")
-	TestLocks testLocks(LockProperties properties, Environment environment, ApplicationEventPublisher publisher,
+	TestLocks testLocks(LockProperties properties, Environment environment, ConfigurableApplicationContext context,
 			LockSettings lockSettings) {
 		int nodes = Math.max(1, StoreTypes.load(ClassUtils.getDefaultClassLoader()).votes(properties.nodes()));
 		LockSettings settings = new LockSettings(properties, environment);
-		return new TestLocks(settings.quorum(nodes), nodes, settings::role, publisher::publishEvent,
-				lockSettings.policy());
+		return new TestLocks(settings.quorum(nodes), nodes, settings::role,
+				StartupEventPublisher.forRoles(context, ELECTION, settings::role), lockSettings.policy());
 	}
 
 	// TestLocks closes the lock manager, without waiting for locks to be released
@@ -50,7 +53,7 @@ public final class TestLocksAutoConfiguration {
 		return testLocks.lockManager();
 	}
 
-	@Bean("io.quorumlock.lockLeaderElection")
+	@Bean(ELECTION)
 	LeaderElection lockLeaderElection(TestLocks testLocks) {
 		return testLocks.leaderElection();
 	}

@@ -89,6 +89,10 @@ public final class LockEventPublisher implements LockListener, AutoCloseable {
 
 	@Override
 	public void onEvent(LockEvent event) {
+		if (this.publisher instanceof StartupEventPublisher startup) {
+			// The start may end while the event is still in the queue
+			startup.expect(event);
+		}
 		Instant time = this.ticker.now().truncatedTo(ChronoUnit.MILLIS);
 		boolean isQueued = submit(() -> {
 			if (this.auditor != null) {

@@ -34,6 +34,15 @@ public enum ForeignField {
 	/** The time zone of a cron trigger, which is empty if the clock's zone applies. */
 	CRON_ZONE("zoneId", "org.springframework.scheduling.support.CronTrigger"),
 
+	/** The executor of the listeners of application events, whose getter is protected. */
+	MULTICASTER_EXECUTOR("taskExecutor", "org.springframework.context.event.SimpleApplicationEventMulticaster"),
+
+	/** The error handler of those listeners, whose getter is protected too. */
+	MULTICASTER_ERROR_HANDLER("errorHandler", "org.springframework.context.event.SimpleApplicationEventMulticaster"),
+
+	/** The bean to which an {@code @EventListener} method belongs. */
+	EVENT_LISTENER_BEAN("beanName", "org.springframework.context.event.ApplicationListenerMethodAdapter"),
+
 	/** The error handler that a Kafka listener names. */
 	KAFKA_ERROR_HANDLER("errorHandler", "org.springframework.kafka.config.MethodKafkaListenerEndpoint"),
 
@@ -244,6 +253,10 @@ public enum ForeignField {
 			case SCHEDULER_DECORATOR, SCHEDULER_DELEGATE ->
 				"The items of jobs may run without the TaskDecorator of their scheduler";
 			case CRON_ZONE -> "Jobs keep the cron expression and the zone that their annotation had at startup";
+			case MULTICASTER_EXECUTOR, MULTICASTER_ERROR_HANDLER ->
+				"The events of the start ignore the executor and the error handler of the applicationEventMulticaster";
+			case EVENT_LISTENER_BEAN ->
+				"A lazy bean with an @EventListener method may be created on a thread of this library during the start";
 			case KAFKA_LISTENER_CONSUMER ->
 				"An asynchronous @LeaderOnly listener may lose failed records in a hand-over";
 			case RABBIT_FORCE_STOP -> "A @LeaderOnly listener ignores forceStop, and finishes its prefetched messages";

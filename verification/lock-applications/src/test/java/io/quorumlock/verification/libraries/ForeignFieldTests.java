@@ -37,6 +37,9 @@ class ForeignFieldTests {
 			case CRON_ZONE -> "ZoneId";
 			case SCHEDULER_DECORATOR -> "TaskDecorator";
 			case SCHEDULER_DELEGATE -> "TaskScheduler";
+			case MULTICASTER_EXECUTOR -> "Executor";
+			case MULTICASTER_ERROR_HANDLER -> "ErrorHandler";
+			case EVENT_LISTENER_BEAN -> "String";
 			case KAFKA_ERROR_HANDLER -> "KafkaListenerErrorHandler";
 			case KAFKA_CONSUMER_FACTORY -> "ConsumerFactory";
 			case KAFKA_LISTENER_CONSUMER -> "ListenerConsumer";

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEventPublisher;
 import org.springframework.scheduling.Trigger;
 import org.springframework.scheduling.support.ScheduledMethodRunnable;
 import org.springframework.util.Assert;
@@ -63,13 +64,15 @@ public final class CoordinatedJobs implements Jobs {
 
 	private final ApplicationContext context;
 
+	private final ApplicationEventPublisher events;
+
 	private final Supplier<List<String>> pauseWarnings;
 
 	private final WarnOnce warnOnce = new WarnOnce(logger);
 
 	public CoordinatedJobs(JobRegistry registry, DynamicJobScheduler dynamicJobs, ItemJobDetector items,
 			Function<LockName, LeaseRequest> requests, Supplier<JobStore> store, Ticker time,
-			ApplicationContext context, Supplier<List<String>> pauseWarnings) {
+			ApplicationContext context, ApplicationEventPublisher events, Supplier<List<String>> pauseWarnings) {
 		this.registry = registry;
 		this.dynamicJobs = dynamicJobs;
 		this.items = items;
@@ -77,6 +80,7 @@ public final class CoordinatedJobs implements Jobs {
 		this.store = store;
 		this.time = time;
 		this.context = context;
+		this.events = events;
 		this.pauseWarnings = pauseWarnings;
 	}
 
@@ -191,7 +195,7 @@ public final class CoordinatedJobs implements Jobs {
 	private void publish(JobCommand.Type type, JobPoller job, @Nullable Instant until, String phrase) {
 		String name = job.job().name();
 		logger.atInfo().addKeyValue("job", name).log("{} {}", job.job().subject(), phrase);
-		this.context.publishEvent(new JobCommand(type, name, until));
+		this.events.publishEvent(new JobCommand(type, name, until));
 	}
 
 }
