@@ -24,9 +24,6 @@ class MovingServerSimulationTests {
 
 	private static final long HISTORIES = Long.getLong("moving-servers", Cases.count(10, 1000));
 
-	/** Catches the instance that withdraws with its locks, which few histories do. */
-	private static final long LIKELY_SEED = 211;
-
 	@Test
 	void historiesBreakNothing() {
 		Simulation simulation = Simulation.run(new MovingServerHistories(), Cases.seed(), HISTORIES);
@@ -51,7 +48,7 @@ class MovingServerSimulationTests {
 	void mutantIsCaught(ServerMutant mutant) {
 		if (Stream.of(MovingServerStory.values())
 			.allMatch((story) -> catchThrowableOfType(Violation.class, () -> story.play(mutant)) == null)) {
-			SimulationTests.requireCaught(mutant.toString(), mutant, LIKELY_SEED);
+			SimulationTests.requireCaught(mutant.toString(), mutant, 0);
 		}
 	}
 

@@ -25,6 +25,14 @@ enum MovingServerStory {
 		stage.compete(stage.fleet.start("shop"));
 	}),
 
+	/** The holder's lock manager shuts down, and the holder goes on working. */
+	HOLDER_OUTLASTS_ITS_SHUTDOWN((stage) -> {
+		stage.fleet.stop(stage.holder);
+		stage.pass(100);
+		stage.fleet.point(0, stage.votingServer());
+		stage.compete(stage.fleet.start("shop"));
+	}),
+
 	/** The holder follows last, and freezes before it has registered its lease. */
 	HOLDER_FREEZES_ON_ARRIVAL((stage) -> {
 		Server next = stage.votingServer();
