@@ -1,19 +1,24 @@
 package io.quorumlock.redis.connection;
 
 import java.net.SocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 
+import io.lettuce.core.RedisChannelWriter;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisCommandTimeoutException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
+import io.lettuce.core.codec.RedisCodec;
 import io.lettuce.core.codec.StringCodec;
 import io.lettuce.core.output.ValueListOutput;
 import io.lettuce.core.protocol.CommandArgs;
 import io.lettuce.core.protocol.CommandType;
+import io.lettuce.core.pubsub.PubSubEndpoint;
+import io.lettuce.core.pubsub.StatefulRedisPubSubConnectionImpl;
 import io.lettuce.core.resource.ClientResources;
 import io.quorumlock.node.NodeProblem.Kind;
 import io.quorumlock.node.UnfitServerException;
@@ -34,6 +39,12 @@ public class SentinelLookupClient extends RedisClient {
 	public SentinelLookupClient(ClientResources resources, Timers thread) {
 		super(resources, new RedisURI());
 		this.thread = thread;
+	}
+
+	@Override
+	protected <K, V> StatefulRedisPubSubConnectionImpl<K, V> newStatefulRedisPubSubConnection(
+			PubSubEndpoint<K, V> endpoint, RedisChannelWriter writer, RedisCodec<K, V> codec, Duration timeout) {
+		return new NonBlockingConnection<>(endpoint, writer, codec, timeout);
 	}
 
 	@Override
