@@ -271,6 +271,7 @@
 										<argument>-Dresults=${project.basedir}/results</argument>
 										<argument>-Dfootprint=${project.basedir}/footprint</argument>
 										<argument>-Dlock.version=${project.version}</argument>
+										<argument>-Dredisson.version=${redisson.version}</argument>
 										<argument>-Dshedlock.version=${shedlock.version}</argument>
 										<argument>-Dmaven.home=${maven.home}</argument>
 										<argument>-Dmaven.repo.local=${settings.localRepository}</argument>

@@ -77,7 +77,7 @@ final class Benchmarks {
 			Sizes.run(report);
 		}
 		else if (workloads.equals("footprint")) {
-			Footprint.run(Integer.parseInt(property("rounds", "12")), report);
+			Footprint.run(property("stores", ""), Integer.parseInt(property("rounds", "12")), report);
 		}
 		else if (workloads.equals("faults")) {
 			Faults.run(Field.selected(), report);
@@ -119,7 +119,7 @@ final class Benchmarks {
 		boolean isPartial = workloads.equals(OVERLOAD)
 				|| (page == ResultPage.QUORUM && !property("situations", "").isEmpty())
 				|| (page == ResultPage.OPERATION && !workloads.equals("operation"))
-				|| ((page == ResultPage.TRANSACTIONS || page == ResultPage.PORTABLE)
+				|| ((page == ResultPage.TRANSACTIONS || page == ResultPage.PORTABLE || page == ResultPage.FOOTPRINT)
 						&& !property("stores", "").isEmpty())
 				|| (page == ResultPage.SIDE_BY_SIDE && !workloads.isEmpty())
 				|| (workloads.equals("faults") && Field.selected() == Field.MONGODB_AND_ETCD);

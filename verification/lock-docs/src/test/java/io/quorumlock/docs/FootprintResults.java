@@ -20,6 +20,11 @@ final class FootprintResults {
 			On a database, both starters run the same code of the library.
 			""";
 
+	private static final String ON_REDIS = """
+			A web service with Actuator was measured from the start of the JVM to its first locked call. Quorum Lock
+			on three Redis nodes added %s s of processor time, ShedLock on one server %s s, and Redisson %s s.
+			""";
+
 	private FootprintResults() {
 	}
 
@@ -27,9 +32,15 @@ final class FootprintResults {
 		ResultFile file = ResultFile.read("footprint.md");
 		ResultFile.Table table = file.table("Starting a service on PostgreSQL");
 		Stream<List<String>> rows = table.rows().stream();
+		ResultFile.Table redis = file.table("Starting a web service on Redis");
+		Object[] added = Stream.of("Quorum Lock", "ShedLock", "Redisson")
+			.map((library) -> redis.cell(library, "Processor time added [s]"))
+			.toArray();
+		String versions = "those of the build, with ShedLock %s and Redisson %s".formatted(file.fact("ShedLock"),
+				file.fact("Redisson"));
 		return String.join("\n", INTRODUCTION.formatted(file.fact("Rounds")),
-				ResultsPage.table(table.columns(), 1, rows),
-				ResultsPage.source(file, "those of the build, with ShedLock " + file.fact("ShedLock")));
+				ResultsPage.table(table.columns(), 1, rows), ON_REDIS.formatted(added),
+				ResultsPage.source(file, versions));
 	}
 
 }

@@ -19,10 +19,11 @@ public class ServiceApplication {
 	public static void main(String[] arguments) {
 		try (ConfigurableApplicationContext context = SpringApplication.run(ServiceApplication.class, arguments)) {
 			long millis = ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
+			long uptime = ManagementFactory.getRuntimeMXBean().getUptime();
 			long classes = ManagementFactory.getClassLoadingMXBean().getTotalLoadedClassCount();
 			long bytes = ((ThreadMXBean) ManagementFactory.getThreadMXBean()).getCurrentThreadAllocatedBytes();
 			int definitions = context.getBeanDefinitionCount();
-			System.out.println("STARTED " + classes + " " + millis + " " + definitions + " " + bytes);
+			System.out.println("STARTED " + classes + " " + millis + " " + definitions + " " + bytes + " " + uptime);
 		}
 	}
 

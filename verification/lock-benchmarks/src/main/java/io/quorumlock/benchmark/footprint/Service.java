@@ -14,21 +14,22 @@ import java.util.stream.Stream;
 import io.quorumlock.testkit.ChildJvm;
 
 /**
- * One build of the service in the folder {@code footprint}.
+ * One build of a service in the folder {@code footprint}.
  *
  * @param classes the directory of its classes
  * @param jars its dependencies, as Maven has resolved them
  */
 record Service(Path classes, List<Path> jars) {
 
-	private static final Pattern STARTED = Pattern.compile("^STARTED (\\d+) (\\d+) (\\d+) (\\d+)$", Pattern.MULTILINE);
+	private static final Pattern STARTED = Pattern.compile("^STARTED (\\d+) (\\d+) (\\d+) (\\d+) (\\d+)$",
+			Pattern.MULTILINE);
 
 	/** Builds the service in a directory, with one of the profiles of its POM. */
 	static Service build(Path project, String profile) throws IOException {
 		Path output = project.resolve("target").resolve(profile);
 		run(Path.of(System.getProperty("maven.home"), "bin", "mvn").toString(), "-B", "-q", "-f", project.toString(),
 				"compile", "-P" + profile, "-Doutput=" + output, passOn("maven.repo.local"), passOn("lock.version"),
-				passOn("shedlock.version"));
+				passOn("redisson.version"), passOn("shedlock.version"));
 		String classPath = Files.readString(output.resolve("class-path.txt")).strip();
 		return new Service(output.resolve("classes"),
 				Stream.of(classPath.split(File.pathSeparator, -1)).map(Path::of).toList());
@@ -39,14 +40,14 @@ record Service(Path classes, List<Path> jars) {
 	}
 
 	/** Starts the service in a JVM with default options, which ends when it is ready. */
-	Start start(String databaseUrl) {
+	Start start(List<String> properties) {
 		List<String> classPath = Stream.concat(Stream.of(this.classes), this.jars.stream())
 			.map(Path::toString)
 			.toList();
 		List<String> lines = new ArrayList<>();
 		int exitCode = ChildJvm.of("com.example.service.ServiceApplication")
 			.classPath(String.join(File.pathSeparator, classPath))
-			.arguments("--spring.datasource.url=" + databaseUrl)
+			.properties(properties)
 			.errorsAsOutput()
 			.start("the service", lines::add)
 			.onExit()
@@ -57,7 +58,7 @@ record Service(Path classes, List<Path> jars) {
 			throw new IllegalStateException("The service has failed:\n" + output);
 		}
 		return new Start(Long.parseLong(started.group(1)), Long.parseLong(started.group(2)),
-				Long.parseLong(started.group(3)), Long.parseLong(started.group(4)));
+				Long.parseLong(started.group(3)), Long.parseLong(started.group(4)), Long.parseLong(started.group(5)));
 	}
 
 	private static void run(String... command) throws IOException {
@@ -75,8 +76,9 @@ record Service(Path classes, List<Path> jars) {
 	 * @param millis the processor time of all its threads
 	 * @param definitions the bean definitions of the application context
 	 * @param bytes what the main thread has allocated
+	 * @param uptime the milliseconds since the start of the JVM
 	 */
-	record Start(long classes, long millis, long definitions, long bytes) {
+	record Start(long classes, long millis, long definitions, long bytes, long uptime) {
 	}
 
 }
