@@ -84,7 +84,8 @@ public final class NodeLog {
 		if ((!this.outages.hasWarned() || problem.kind().isRefusal()) && this.outages.claim(problem.reason())) {
 			Supplier<String> outlook = this.withoutIt;
 			String effect = (outlook != null) ? outlook.get() + ". This instance keeps trying to connect"
-					: "This instance keeps trying to connect, and cannot acquire or renew locks there until it succeeds";
+					: "This instance keeps trying to connect, and cannot acquire or renew locks there "
+							+ "until it succeeds";
 			this.logger.atWarn()
 				.addKeyValue("node", this.node)
 				.log("The lock {} '{}' is unavailable: {}. {}{}", noun(), this.node, problem.reason(), advice(problem),

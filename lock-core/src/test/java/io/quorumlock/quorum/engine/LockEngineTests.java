@@ -247,7 +247,7 @@ class LockEngineTests {
 				AcquireResult.Unavailable.class,
 				(unavailable) -> assertThat(unavailable.votes()).filteredOn((vote) -> vote.vote() == Vote.QUARANTINED)
 					.hasSizeGreaterThanOrEqualTo(2)
-					.allSatisfy((vote) -> assertThat(vote.detail()).contains("grants locks again in 18 s")));
+					.allSatisfy((vote) -> assertThat(vote.detail()).contains("grants its first locks in 18 s")));
 		cluster.pass(Duration.ofSeconds(18));
 		assertThat(new Call(cluster.client()).after(cluster, ROUND_TRIP)).isInstanceOf(AcquireResult.Acquired.class);
 	}
@@ -290,7 +290,7 @@ class LockEngineTests {
 		cluster.pass(QuorumSettings.DEFAULT_STORE_TIMEOUT);
 		assertThat(other.result()).isInstanceOfSatisfying(AcquireResult.Unavailable.class, (unavailable) -> {
 			assertThat(unavailable.votes().get(0).vote()).isEqualTo(Vote.QUARANTINED);
-			assertThat(unavailable.votes().get(0).detail()).contains("grants locks again in 30 s");
+			assertThat(unavailable.votes().get(0).detail()).contains("grants its first locks in 30 s");
 		});
 		cluster.host(1).go();
 		cluster.pass(Duration.ofSeconds(31));

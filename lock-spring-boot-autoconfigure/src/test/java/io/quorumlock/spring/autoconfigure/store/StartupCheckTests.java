@@ -247,7 +247,7 @@ class StartupCheckTests {
 	@Test
 	void cluster() {
 		try (RedisServer member = RedisServer.startMember(false)) {
-			refuses("it is part of a Redis Cluster", "not a member of a Redis Cluster", member.uri());
+			refuses("it is part of a Redis Cluster", "not members of a Redis Cluster", member.uri());
 		}
 	}
 

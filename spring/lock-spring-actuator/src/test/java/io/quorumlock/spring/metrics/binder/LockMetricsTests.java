@@ -165,7 +165,7 @@ class LockMetricsTests {
 		assertThat(value("lock.node.quarantined", "node", node)).isEqualTo(1);
 		assertThat(this.meters.get("lock.nodes.voting").gauge().value()).isEqualTo(2);
 		assertThat(this.meters.get("lock.node.restarts").tag("node", node).counter().count()).isEqualTo(1);
-		assertThat(this.meters.get("lock.node.quarantines").tags("node", node, "cause", "new").counter().count())
+		assertThat(this.meters.get("lock.node.quarantines").tags("node", node, "cause", "restarted").counter().count())
 			.isEqualTo(1);
 		assertThat(this.meters.get("lock.renewals").tags("node", node, "outcome", "gone").counter().count())
 			.isEqualTo(1);
