@@ -13,8 +13,8 @@
  * occurs.
  * <p>
  * While the application starts, a listener that does not exist yet gets the events later,
- * in their order, on the thread {@code lock-startup-events}. A bean may wait for an event
- * during the start only if the listener of that event already exists.
+ * in their order, on the thread {@code lock-startup-events}. A bean that waits for an
+ * event while it is being created has to depend on the listener of that event.
  * <p>
  * With Spring Boot Actuator, the library also publishes audit events of these types:
  * <ul>

@@ -37,6 +37,7 @@ import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.PayloadApplicationEvent;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.event.ApplicationEventMulticaster;
 import org.springframework.context.event.EventListener;
 import org.springframework.context.event.SimpleApplicationEventMulticaster;
@@ -144,6 +145,19 @@ class EventsOfTheStartTests {
 		listener("bean", false);
 		duringStart(() -> this.log.await("a"));
 		this.application.run();
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "method", "bean" })
+	void startMayWaitForALazyListenerOnceAllOtherBeansExist(String kind) {
+		listener(kind, true);
+		this.context.registerBean(SmartLifecycle.class, () -> new Phase(() -> {
+			lead();
+			this.log.await("granted");
+		}));
+		this.application.run();
+		lock("a");
+		this.log.await("granted", "a");
 	}
 
 	@Test
@@ -368,6 +382,24 @@ class EventsOfTheStartTests {
 	}
 
 	record Work() {
+	}
+
+	record Phase(Runnable work) implements SmartLifecycle {
+
+		@Override
+		public void start() {
+			this.work.run();
+		}
+
+		@Override
+		public void stop() {
+		}
+
+		@Override
+		public boolean isRunning() {
+			return false;
+		}
+
 	}
 
 	/** Notes the names of acquired locks, and the beginnings and ends of terms. */

@@ -13,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import io.quorumlock.election.LeadershipGranted;
 import io.quorumlock.election.LeadershipRevoked;
@@ -23,6 +24,8 @@ import io.quorumlock.time.Waits;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 
+import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.ReflectionUtils;
@@ -40,11 +43,16 @@ final class EventBacklog {
 
 	private static final long POLL_MILLIS = 20;
 
+	/** How many polls have to find the starting thread waiting before it gets help. */
+	private static final int PATIENCE_POLLS = 25;
+
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
 	private final LogThrottle failures = new LogThrottle(logger);
 
 	private final ConfigurableApplicationContext context;
+
+	private final Thread starter;
 
 	private final CountDownLatch started;
 
@@ -66,15 +74,19 @@ final class EventBacklog {
 
 	private boolean overflowed;
 
+	private int waitingPolls;
+
 	/**
 	 * Creates an empty backlog.
+	 * @param starter the thread that starts the context
 	 * @param started opens when the start is over
 	 * @param lateFailure receives each event for which a late listener has failed
 	 * @param onEnd runs when the backlog is no longer needed
 	 */
-	EventBacklog(ConfigurableApplicationContext context, CountDownLatch started, Consumer<Object> lateFailure,
-			Runnable onEnd) {
+	EventBacklog(ConfigurableApplicationContext context, Thread starter, CountDownLatch started,
+			Consumer<Object> lateFailure, Runnable onEnd) {
 		this.context = context;
+		this.starter = starter;
 		this.started = started;
 		this.lateFailure = lateFailure;
 		this.onEnd = onEnd;
@@ -149,6 +161,7 @@ final class EventBacklog {
 					end();
 				}
 				else {
+					helpWaitingStart();
 					catchUp();
 				}
 			}
@@ -156,6 +169,27 @@ final class EventBacklog {
 				this.lock.unlock();
 			}
 		}
+	}
+
+	/**
+	 * Creates the lazy listeners if the starting thread waits although all other beans
+	 * exist. It may be waiting for one of them, for example in a {@code SmartLifecycle}.
+	 */
+	private void helpWaitingStart() {
+		Thread.State state = this.starter.getState();
+		if ((state == Thread.State.WAITING || state == Thread.State.TIMED_WAITING) && hasAllEagerBeans()
+				&& ++this.waitingPolls % PATIENCE_POLLS == 0) {
+			ListenerSnapshot all = ListenerSnapshot.ofAll(this.context);
+			this.held.forEach((each) -> all.createListenersOf(each.event()));
+		}
+	}
+
+	private boolean hasAllEagerBeans() {
+		ConfigurableListableBeanFactory beans = this.context.getBeanFactory();
+		return beans.isConfigurationFrozen() && Stream.of(beans.getBeanDefinitionNames()).allMatch((name) -> {
+			BeanDefinition bean = beans.getMergedBeanDefinition(name);
+			return beans.containsSingleton(name) || bean.isLazyInit() || bean.isAbstract() || !bean.isSingleton();
+		});
 	}
 
 	/** Serves the listeners that have come into being, and returns all that exist. */

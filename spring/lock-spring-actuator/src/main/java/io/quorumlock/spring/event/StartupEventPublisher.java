@@ -57,6 +57,8 @@ public final class StartupEventPublisher implements ApplicationEventPublisher {
 	/** One event of each type whose lazy listeners are due. Guarded by this object. */
 	private final Queue<Object> samples = new ArrayDeque<>();
 
+	private final Thread starter = Thread.currentThread();
+
 	private final CountDownLatch started = new CountDownLatch(1);
 
 	public StartupEventPublisher(ConfigurableApplicationContext context) {
@@ -110,7 +112,8 @@ public final class StartupEventPublisher implements ApplicationEventPublisher {
 	}
 
 	private EventBacklog newBacklog(Object key) {
-		return new EventBacklog(this.context, this.started, this.lateFailure, () -> this.backlogs.remove(key));
+		return new EventBacklog(this.context, this.starter, this.started, this.lateFailure,
+				() -> this.backlogs.remove(key));
 	}
 
 	/** Notes that an event has occurred, so that its lazy listeners will be created. */
