@@ -135,8 +135,8 @@ public interface LeaseNode {
 	}
 
 	/**
-	 * Returns whether the node is connected, but has lately refused requests for locks.
-	 * Called on the engine's thread.
+	 * Returns whether the node is connected, but refuses requests for locks. Any thread
+	 * may call this.
 	 */
 	default boolean refusesRequests() {
 		return false;

@@ -49,8 +49,11 @@ public final class NodeLog {
 	/** Says what the other nodes can do. It is {@code null} if there are none. */
 	private volatile @Nullable Supplier<String> withoutIt;
 
+	/** Whether the node has refused a request, and has not proved to be repaired. */
+	private volatile boolean isRefusing;
+
 	/** Whether the timer is running that waits for the refusals to end. */
-	private boolean isRefusing;
+	private boolean awaitsCalm;
 
 	/** Whether a request was refused since that timer was set. */
 	private boolean hasRefusedAgain;
@@ -71,6 +74,7 @@ public final class NodeLog {
 	void connected(boolean isNews) {
 		this.outages.reset();
 		this.refusals.reset();
+		this.isRefusing = false;
 		this.logger.atLevel(isNews ? Level.INFO : Level.DEBUG)
 			.addKeyValue("node", this.node)
 			.log("Connected to the lock {} '{}'", noun(), this.node);
@@ -99,7 +103,8 @@ public final class NodeLog {
 		if (remedy != null) {
 			return remedy + " ";
 		}
-		return problem.kind().isOutage() ? "Check that it is running and reachable. " : "";
+		boolean isDown = problem.kind().isOutage() && !problem.reason().startsWith(NodeProblem.LISTS_DIFFER);
+		return isDown ? "Check that it is running and reachable. " : "";
 	}
 
 	void moving() {
@@ -119,7 +124,8 @@ public final class NodeLog {
 			if (answer instanceof Answer.Failed failed && isEssential(operations.get(i))) {
 				refused(failed.reason());
 			}
-			else if (answer instanceof Answer.Granted && !this.isRefusing && this.refusals.hasWarned()) {
+			else if (this.isRefusing && !this.awaitsCalm && provesRepair(operations.get(i), answer)) {
+				this.isRefusing = false;
 				this.refusals.reset();
 				this.logger.atInfo()
 					.addKeyValue("node", this.node)
@@ -135,10 +141,17 @@ public final class NodeLog {
 				|| operation instanceof Operation.QueryStatus;
 	}
 
+	/** Renewals and heartbeats prove nothing, because they also work with full memory. */
+	private static boolean provesRepair(Operation operation, Answer answer) {
+		return answer instanceof Answer.Granted
+				|| (operation instanceof Operation.QueryStatus && answer instanceof Answer.VotingStatus);
+	}
+
 	/** Warns that the node has refused a request, although it stays connected. */
 	public void refused(String reason) {
+		this.isRefusing = true;
 		this.hasRefusedAgain = true;
-		if (!this.isRefusing) {
+		if (!this.awaitsCalm) {
 			awaitCalm();
 		}
 		if (this.refusals.claim(reason)) {
@@ -151,14 +164,17 @@ public final class NodeLog {
 	}
 
 	private void awaitCalm() {
-		this.isRefusing = this.hasRefusedAgain;
+		this.awaitsCalm = this.hasRefusedAgain;
 		this.hasRefusedAgain = false;
-		if (this.isRefusing) {
+		if (this.awaitsCalm) {
 			this.thread.schedule(CALM_NANOS, this::awaitCalm);
 		}
 	}
 
-	/** Returns whether the node has refused a request within the last few seconds. */
+	/**
+	 * Returns whether the node has refused a request, and has not proved to be repaired.
+	 * Any thread may call this.
+	 */
 	public boolean isRefusing() {
 		return this.isRefusing;
 	}

@@ -94,8 +94,8 @@ public class EngineAssembly {
 	public EngineAssembly(List<? extends LeaseNode> nodes, QuorumSettings settings, Ticker ticker, Timers timers,
 			Entropy entropy, Executor callbacks) {
 		settings.requireVoters(nodes.stream().map(LeaseNode::name).toList());
-		LockLog log = new LockLog(settings.instanceId(), ticker,
-				new QuarantineLog(nodes, settings.quorum(), ticker, this::outlookWithout));
+		QuarantineLog quarantines = new QuarantineLog(nodes, settings.quorum(), ticker, this::outlookWithout);
+		LockLog log = new LockLog(settings.instanceId(), ticker, quarantines);
 		this.settings = settings;
 		this.entropy = entropy;
 		this.thread = new EngineThread(ticker, timers, callbacks);
@@ -103,6 +103,7 @@ public class EngineAssembly {
 		this.renewals = new RenewalTimer(timers, ticker, (late) -> this.events.onEvent(new WokeLate(late)));
 		this.nodes = VotingNodes.of(nodes, createLinks(nodes), settings, createServerRules(), this.thread, this.events,
 				entropy);
+		this.nodes.guard().onStatus(quarantines::heard);
 		String replyChannel = entropy.id();
 		NodeMessageDispatcher messages = new NodeMessageDispatcher(this.nodes, replyChannel, settings.nodeTimeout());
 		this.groups = new LeaseGroups((leaseTime) -> createGroup(leaseTime, replyChannel));

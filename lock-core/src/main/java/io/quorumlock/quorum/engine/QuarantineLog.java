@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.event.NodeEvent;
 import io.quorumlock.log.Loggers;
+import io.quorumlock.node.Answer;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.time.Ticker;
 import org.slf4j.Logger;
@@ -43,6 +44,15 @@ final class QuarantineLog {
 	/** Whether the log has said when the first locks will be granted. */
 	private final AtomicBoolean hasAnnouncedWait = new AtomicBoolean();
 
+	/** The new nodes that no line has named. */
+	private final Set<String> unnamed = ConcurrentHashMap.newKeySet();
+
+	/** The nodes that have answered, as a bit set. Engine thread only. */
+	private int answered;
+
+	/** Whether a node voted when it first answered. Engine thread only. */
+	private boolean hasOlderNode;
+
 	QuarantineLog(List<? extends LeaseNode> nodes, int quorum, Ticker ticker, UnaryOperator<String> outlook) {
 		this.nodes = nodes;
 		this.quorum = quorum;
@@ -53,6 +63,7 @@ final class QuarantineLog {
 	void began(NodeEvent.Restarted event) {
 		if (event.cause() == QuarantineCause.NEW) {
 			this.fresh.put(event.node(), this.ticker.nanos() + event.guard().toNanos());
+			this.unnamed.add(event.node());
 			announceWait();
 			return;
 		}
@@ -67,8 +78,29 @@ final class QuarantineLog {
 					event.guard().toSeconds(), (this.nodes.size() > 1) ? this.outlook.apply(event.node()) + ". " : "");
 	}
 
+	/**
+	 * Names the new nodes once an older node has answered. This is no first start then,
+	 * and a server that has restarted without its data looks like a new one. Called on
+	 * the engine's thread for each status.
+	 */
+	void heard(Answer.VotingStatus status, int node) {
+		this.hasOlderNode |= status.voting() && (this.answered & 1 << node) == 0;
+		this.answered |= 1 << node;
+		if (this.hasOlderNode && !this.unnamed.isEmpty()) {
+			this.fresh.forEach((name, votesAt) -> {
+				if (this.unnamed.remove(name)) {
+					logger.atInfo()
+						.addKeyValue("node", name)
+						.log("Lock node {} is new, or has restarted without its data. It begins to vote in {} s", name,
+								secondsUntil(votesAt));
+				}
+			});
+		}
+	}
+
 	void ended(String node) {
 		this.fresh.remove(node);
+		this.unnamed.remove(node);
 		if (this.damaged.remove(node)) {
 			logger.atInfo()
 				.addKeyValue("node", node)
@@ -81,7 +113,7 @@ final class QuarantineLog {
 
 	/**
 	 * Returns whether the log says why the store grants no locks. The nodes themselves
-	 * warn of missing connections.
+	 * warn of missing connections and of refused requests.
 	 */
 	boolean explainsRefusal() {
 		announceWait();
@@ -92,12 +124,14 @@ final class QuarantineLog {
 	private void announceWait() {
 		if (!hasQuorumWithout(this::isQuarantined) && hasQuorumWithout(this.damaged::contains)
 				&& this.hasAnnouncedWait.compareAndSet(false, true)) {
-			long now = this.ticker.nanos();
-			long nanos = this.fresh.values().stream().mapToLong((votesAt) -> votesAt - now).max().orElse(0);
 			logger.info("Locks will be granted in {} s at the latest. A new server waits for this long, in case it "
 					+ "replaces one whose locks are still held. Until then, calls that need a lock wait or fail",
-					Duration.ofNanos(Math.max(0, nanos)).plusMillis(999).toSeconds());
+					this.fresh.values().stream().mapToLong(this::secondsUntil).max().orElse(0));
 		}
+	}
+
+	private long secondsUntil(long nanos) {
+		return Duration.ofNanos(Math.max(0, nanos - this.ticker.nanos())).plusMillis(999).toSeconds();
 	}
 
 	private boolean isQuarantined(String node) {
@@ -106,7 +140,7 @@ final class QuarantineLog {
 
 	private boolean hasQuorumWithout(Predicate<String> isLeftOut) {
 		return this.nodes.stream()
-			.filter((node) -> node.problem().isEmpty() && !isLeftOut.test(node.name()))
+			.filter((node) -> node.problem().isEmpty() && !node.refusesRequests() && !isLeftOut.test(node.name()))
 			.count() >= this.quorum;
 	}
 

@@ -118,9 +118,9 @@ final class NodeCondition {
 
 	/** Returns the statistics of the calls so far. Any thread may call this method. */
 	NodeStatistics statistics(boolean quarantined) {
+		boolean isUsable = this.node.connected() && !this.unable && !this.node.refusesRequests();
 		return new NodeStatistics(this.node.name(), this.answered.sum(), Duration.ofNanos(this.answerNanos.sum()),
-				this.failed.sum(), this.skipped.sum(), latency(), this.node.connected() && !this.unable, breakerState(),
-				quarantined);
+				this.failed.sum(), this.skipped.sum(), latency(), isUsable, breakerState(), quarantined);
 	}
 
 	boolean isBreakerClosed() {

@@ -65,14 +65,19 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 	/** Says in a sentence whether locks work while one of several nodes does not. */
 	public String outlookWithout(String name) {
 		int voting = 0;
-		int connecting = 0;
+		int uncertain = 0;
 		for (int node = 0; node < size(); node++) {
 			if (!name(node).equals(name)) {
-				voting += (canVote(node) && !link(node).refusesRequests()) ? 1 : 0;
-				connecting += link(node).isConnecting() ? 1 : 0;
+				boolean mayVote = canVote(node) && !link(node).refusesRequests();
+				if (link(node).isConnecting() || (mayVote && link(node).absentNanos() >= 0)) {
+					uncertain++;
+				}
+				else if (mayVote) {
+					voting++;
+				}
 			}
 		}
-		if (voting < this.quorum && voting + connecting >= this.quorum) {
+		if (voting < this.quorum && voting + uncertain >= this.quorum) {
 			return NodeLog.UNKNOWN_OUTLOOK;
 		}
 		String votes = voting + " of the " + size() + " nodes can vote, and " + this.quorum + " are needed";

@@ -49,6 +49,12 @@ class NodeLogTests {
 	}
 
 	@Test
+	void serverThatIsLeftOutBecauseOfTheListsIsNotSaidToBeDown() {
+		this.log.disconnected(NodeProblem.unreachable(NodeProblem.LISTS_DIFFER + ": correct lock.nodes"));
+		assertThat(this.lines.warnings()).singleElement().asString().doesNotContain("Check that it is running");
+	}
+
+	@Test
 	void serverThatRefusesAndGrantsInTurnIsOneIncident() {
 		for (int i = 0; i < 60; i++) {
 			answer(ESSENTIAL, FULL);
@@ -64,8 +70,9 @@ class NodeLogTests {
 	void endOfTheRefusalsIsLoggedAndTheirReturnIsANewIncident() {
 		answer(ESSENTIAL, FULL);
 		this.timers.advance(Duration.ofSeconds(11));
-		assertThat(this.log.isRefusing()).isFalse();
+		assertThat(this.log.isRefusing()).as("silence proves no repair").isTrue();
 		answer(ESSENTIAL, new Answer.Granted());
+		assertThat(this.log.isRefusing()).isFalse();
 		answer(ESSENTIAL, new Answer.Granted());
 		answer(ESSENTIAL, FULL);
 		assertThat(this.lines.lines()).extracting((line) -> line.substring(0, 4))

@@ -203,12 +203,14 @@ class LockLogTests {
 	}
 
 	@Test
-	void newServerBesideAQuorumIsNotWorthALine() {
+	void newServerBesideOlderOnesIsNamedWithoutAWarning() {
 		Cluster grown = new Cluster(new World(2), 3);
 		grown.host(0).node().wipe();
-		grown.client();
+		new Call(grown.client());
 		grown.pass(Duration.ofMinutes(1));
-		assertThat(this.log.lines()).isEmpty();
+		assertThat(this.log.lines()).filteredOn((line) -> !line.startsWith("DEBUG"))
+			.containsExactly(
+					"INFO Lock node node-0 is new, or has restarted without its data. It begins to vote in 30 s");
 	}
 
 	@Test

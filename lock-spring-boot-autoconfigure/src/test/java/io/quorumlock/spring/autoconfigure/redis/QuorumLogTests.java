@@ -12,6 +12,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.quorum.QuorumLockManager;
 import io.quorumlock.spring.autoconfigure.LockAutoConfiguration;
 import io.quorumlock.spring.autoconfigure.Unhurried;
+import io.quorumlock.status.NodeStatistics;
 import io.quorumlock.testing.RecordedLog;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
@@ -21,6 +22,7 @@ import io.quorumlock.testkit.RedisQuorum;
 import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.TestTimeouts;
 import io.quorumlock.testkit.junit.Installed;
+import io.quorumlock.testkit.junit.RealTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -103,6 +105,7 @@ class QuorumLogTests {
 				awaitVotesOfAll(context);
 				fault.provoke().accept(server);
 				assertThat(awaitWarning(context, fault.advice())).contains("Locks still work, because 2 of the 3");
+				Await.until("the meters show it", () -> usableNodes(context), (usable) -> usable == 2);
 				fault.remedy().accept(server);
 				awaitVotesOfAll(context);
 				assertThat(this.log.warnings()).noneMatch((line) -> line.contains("lock store"))
@@ -121,6 +124,26 @@ class QuorumLogTests {
 				fault.remedy().accept(server);
 			});
 			with(server.uri()).run(this::awaitVotesOfAll);
+		}
+	}
+
+	@Test
+	@RealTime
+	void serverWithFullMemoryStaysUnusableOnAnIdleInstanceUntilItIsRepaired() {
+		try (RedisServer server = RedisServer.start()) {
+			server.letVoteWithRollCall();
+			this.others.servers().forEach(RedisServer::letVoteWithRollCall);
+			String[] times = { "lock.restart-guard=30s", "lock.lease-time=30s", "lock.node-timeout=2s" };
+			with(server.uri()).withPropertyValues(times).run((context) -> {
+				awaitVotesOfAll(context);
+				server.execute("CONFIG SET maxmemory 1");
+				awaitWarning(context, "raise its maxmemory");
+				// Heartbeats succeed in this time, and no call is refused
+				Thread.sleep(25_000);
+				assertThat(usableNodes(context)).isEqualTo(2);
+				server.execute("CONFIG SET maxmemory 0");
+				Await.until("the meters show the repair", () -> usableNodes(context), (usable) -> usable == 3);
+			});
 		}
 	}
 
@@ -235,6 +258,16 @@ class QuorumLogTests {
 					.allMatch((report) -> lease.fencingToken().equals(report.token()));
 			}
 		});
+	}
+
+	private static long usableNodes(ApplicationContext context) {
+		return context.getBean(QuorumLockManager.class)
+			.engine()
+			.monitor()
+			.nodes()
+			.stream()
+			.filter(NodeStatistics::connected)
+			.count();
 	}
 
 	private Lease acquire(ApplicationContext context) {
