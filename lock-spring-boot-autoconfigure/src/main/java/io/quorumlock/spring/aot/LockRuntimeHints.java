@@ -53,6 +53,9 @@ class LockRuntimeHints implements RuntimeHintsRegistrar {
 		WorkDecorators.registerHints(hints, classLoader);
 		ForeignField.REDIS_CACHE_ASYNCHRONOUS.registerHint(hints, classLoader);
 		ForeignField.TEST_OVERRIDES.registerHint(hints, classLoader);
+		ForeignField.MULTICASTER_EXECUTOR.registerHint(hints, classLoader);
+		ForeignField.MULTICASTER_ERROR_HANDLER.registerHint(hints, classLoader);
+		ForeignField.EVENT_LISTENER_BEAN.registerHint(hints, classLoader);
 		// These types are referred to by name, because the application may have no JDBC.
 		hints.proxies()
 			.registerJdkProxy(
