@@ -59,7 +59,7 @@ class ApplicationTlsTests {
 			assertThat(relay.hasSeen("p1anted")).isFalse();
 			RedisApplication.on(relay.port())
 				.withPropertyValues(PASSWORD)
-				.run((context) -> RedisApplication.reports(context, "it may accept only TLS"));
+				.run((context) -> RedisApplication.reports(context, "accept only TLS on this port"));
 			assertThat(relay.hasSeen("p1anted")).as("without the customizer").isTrue();
 		}
 	}
@@ -68,7 +68,7 @@ class ApplicationTlsTests {
 	void passwordIsWithheldFromATlsPortIfNoFactoryNamesTheServer() throws Exception {
 		try (RecordingRelay relay = new RecordingRelay(port)) {
 			withUnrelatedFactory(relay.port())
-				.run((context) -> RedisApplication.reports(context, "it may accept only TLS"));
+				.run((context) -> RedisApplication.reports(context, "accept only TLS on this port"));
 			assertThat(relay.hasSeen("HELLO")).isTrue();
 			assertThat(relay.hasSeen("p1anted")).isFalse();
 		}
