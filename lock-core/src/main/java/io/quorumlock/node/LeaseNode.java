@@ -143,6 +143,15 @@ public interface LeaseNode {
 	}
 
 	/**
+	 * Sets the task that the node runs every few seconds while it
+	 * {@linkplain #refusesRequests() refuses requests}. Any thread may call this.
+	 * @param check sends a status query, so that an idle instance notices the repair. It
+	 * is called on the engine's thread
+	 */
+	default void whileRefusing(Runnable check) {
+	}
+
+	/**
 	 * Sends a batch. Called on the engine's thread.
 	 * @param operations the operations, which the node runs in this order. Operations of
 	 * other clients may run in between. An empty list checks whether the node answers

@@ -52,11 +52,18 @@ public final class NodeLog {
 	/** Whether the node has refused a request, and has not proved to be repaired. */
 	private volatile boolean isRefusing;
 
-	/** Whether the timer is running that waits for the refusals to end. */
-	private boolean awaitsCalm;
+	/** Asks a refusing node whether it has been repaired. */
+	private volatile Runnable check = () -> {
+	};
 
-	/** Whether a request was refused since that timer was set. */
+	/** Whether a check is scheduled. */
+	private boolean isChecking;
+
+	/** Whether a request was refused since the last check. */
 	private boolean hasRefusedAgain;
+
+	/** Whether no request was refused since the check before the last one. */
+	private boolean isCalm;
 
 	NodeLog(String node, Logger logger, Timers thread) {
 		this.node = node;
@@ -71,10 +78,14 @@ public final class NodeLog {
 		this.withoutIt = outlook;
 	}
 
+	/** See {@link io.quorumlock.node.LeaseNode#whileRefusing}. */
+	public void whileRefusing(Runnable task) {
+		this.check = task;
+	}
+
 	void connected(boolean isNews) {
 		this.outages.reset();
 		this.refusals.reset();
-		this.isRefusing = false;
 		this.logger.atLevel(isNews ? Level.INFO : Level.DEBUG)
 			.addKeyValue("node", this.node)
 			.log("Connected to the lock {} '{}'", noun(), this.node);
@@ -124,7 +135,7 @@ public final class NodeLog {
 			if (answer instanceof Answer.Failed failed && isEssential(operations.get(i))) {
 				refused(failed.reason());
 			}
-			else if (this.isRefusing && !this.awaitsCalm && provesRepair(operations.get(i), answer)) {
+			else if (this.isRefusing && this.isCalm && provesRepair(operations.get(i), answer)) {
 				this.isRefusing = false;
 				this.refusals.reset();
 				this.logger.atInfo()
@@ -141,18 +152,19 @@ public final class NodeLog {
 				|| operation instanceof Operation.QueryStatus;
 	}
 
-	/** Renewals and heartbeats prove nothing, because they also work with full memory. */
+	/** Other operations prove nothing, because some of them work with full memory. */
 	private static boolean provesRepair(Operation operation, Answer answer) {
-		return answer instanceof Answer.Granted
-				|| (operation instanceof Operation.QueryStatus && answer instanceof Answer.VotingStatus);
+		return operation instanceof Operation.QueryStatus && answer instanceof Answer.VotingStatus;
 	}
 
 	/** Warns that the node has refused a request, although it stays connected. */
 	public void refused(String reason) {
 		this.isRefusing = true;
 		this.hasRefusedAgain = true;
-		if (!this.awaitsCalm) {
-			awaitCalm();
+		this.isCalm = false;
+		if (!this.isChecking) {
+			this.isChecking = true;
+			this.thread.schedule(CALM_NANOS, this::checkRepair);
 		}
 		if (this.refusals.claim(reason)) {
 			Supplier<String> outlook = this.withoutIt;
@@ -163,11 +175,13 @@ public final class NodeLog {
 		}
 	}
 
-	private void awaitCalm() {
-		this.awaitsCalm = this.hasRefusedAgain;
+	private void checkRepair() {
+		this.isCalm = !this.hasRefusedAgain;
 		this.hasRefusedAgain = false;
-		if (this.awaitsCalm) {
-			this.thread.schedule(CALM_NANOS, this::awaitCalm);
+		this.isChecking = this.isRefusing;
+		if (this.isChecking) {
+			this.thread.schedule(CALM_NANOS, this::checkRepair);
+			this.check.run();
 		}
 	}
 

@@ -47,6 +47,7 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 		for (int i = 0; i < links.size(); i++) {
 			int node = i;
 			links.get(node).replaceableIf(() -> nodes.isReplaceable(node));
+			connections.get(node).whileRefusing(() -> nodes.guard().sendStatusQuery(node));
 			if (links.size() > 1) {
 				connections.get(node).joinQuorum(() -> nodes.outlookWithout(nodes.name(node)));
 			}

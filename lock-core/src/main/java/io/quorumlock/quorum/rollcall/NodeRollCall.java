@@ -181,7 +181,6 @@ final class NodeRollCall {
 			heard(rollCallStatus, number, sentAt, sent);
 			this.guard.heard(this.node, rollCallStatus.status());
 			this.log.heard(rollCallStatus.status(), this.guard.isNew(this.node));
-			this.guard.checkRepair(this.node);
 		}
 		else if (answer instanceof Answer.VotingStatus status) {
 			// The connection has turned out not to take part

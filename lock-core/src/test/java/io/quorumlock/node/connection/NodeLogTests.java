@@ -1,8 +1,10 @@
 package io.quorumlock.node.connection;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
+import io.quorumlock.QuarantineCause;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.NodeProblem;
@@ -25,6 +27,8 @@ class NodeLogTests {
 	private static final Operation ESSENTIAL = new Operation.QueryStatus(0);
 
 	private static final Answer FULL = new Answer.Failed("refused: OOM");
+
+	private static final Answer VOTING = new Answer.VotingStatus(1, 1, 0, 0, QuarantineCause.NEW);
 
 	private final ManualTimers timers = new ManualTimers();
 
@@ -59,7 +63,7 @@ class NodeLogTests {
 		for (int i = 0; i < 60; i++) {
 			answer(ESSENTIAL, FULL);
 			this.timers.advance(Duration.ofSeconds(1));
-			answer(ESSENTIAL, new Answer.Granted());
+			answer(ESSENTIAL, VOTING);
 		}
 		assertThat(this.log.isRefusing()).isTrue();
 		assertThat(this.lines.lines()).containsExactly("WARN The lock store 'one' is connected, but cannot grant "
@@ -71,12 +75,26 @@ class NodeLogTests {
 		answer(ESSENTIAL, FULL);
 		this.timers.advance(Duration.ofSeconds(11));
 		assertThat(this.log.isRefusing()).as("silence proves no repair").isTrue();
-		answer(ESSENTIAL, new Answer.Granted());
+		answer(ESSENTIAL, VOTING);
 		assertThat(this.log.isRefusing()).isFalse();
-		answer(ESSENTIAL, new Answer.Granted());
+		answer(ESSENTIAL, VOTING);
 		answer(ESSENTIAL, FULL);
 		assertThat(this.lines.lines()).extracting((line) -> line.substring(0, 4))
 			.containsExactly("WARN", "INFO", "WARN");
+	}
+
+	@Test
+	void refusingNodeIsAskedUntilItIsRepairedAlsoOnANewConnection() {
+		List<Answer> answers = new ArrayList<>(List.of(FULL, FULL, FULL, VOTING, VOTING, VOTING));
+		this.log.whileRefusing(() -> answer(ESSENTIAL, answers.remove(0)));
+		answer(ESSENTIAL, FULL);
+		this.log.connected(true);
+		assertThat(this.log.isRefusing()).isTrue();
+		this.timers.advance(Duration.ofSeconds(16));
+		assertThat(this.log.isRefusing()).isTrue();
+		this.timers.advance(Duration.ofMinutes(1));
+		assertThat(this.log.isRefusing()).isFalse();
+		assertThat(answers).as("the answers for which nobody has asked").hasSize(1);
 	}
 
 	@Test

@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
@@ -127,17 +128,20 @@ class QuorumLogTests {
 		}
 	}
 
-	@Test
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
 	@RealTime
-	void serverWithFullMemoryStaysUnusableOnAnIdleInstanceUntilItIsRepaired() {
+	void serverWithFullMemoryStaysUnusableOnAnIdleInstanceUntilItIsRepaired(boolean rollCall) {
 		try (RedisServer server = RedisServer.start()) {
 			server.letVoteWithRollCall();
 			this.others.servers().forEach(RedisServer::letVoteWithRollCall);
-			String[] times = { "lock.restart-guard=30s", "lock.lease-time=30s", "lock.node-timeout=2s" };
+			String[] times = { "lock.restart-guard=30s", "lock.lease-time=30s", "lock.node-timeout=2s",
+					"lock.roll-call=" + rollCall };
 			with(server.uri()).withPropertyValues(times).run((context) -> {
 				awaitVotesOfAll(context);
 				server.execute("CONFIG SET maxmemory 1");
 				awaitWarning(context, "raise its maxmemory");
+				server.execute("CLIENT KILL TYPE pubsub");
 				// Heartbeats succeed in this time, and no call is refused
 				Thread.sleep(25_000);
 				assertThat(usableNodes(context)).isEqualTo(2);

@@ -154,6 +154,11 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	}
 
 	@Override
+	public void whileRefusing(Runnable check) {
+		this.lifecycle.log().whileRefusing(check);
+	}
+
+	@Override
 	public boolean refusesRequests() {
 		return this.lifecycle.log().isRefusing();
 	}
