@@ -48,6 +48,23 @@ enum MovingServerStory {
 		moving.address = next;
 	}),
 
+	/**
+	 * The holder freezes between its renewals on different nodes, and the rival reads
+	 * only one witness. This is played at eight moments within one round of renewals.
+	 */
+	HOLDER_FREEZES_BETWEEN_RENEWALS((first) -> {
+		for (int moment = 0; moment < 8; moment++) {
+			Stage stage = (moment == 0) ? first : Stage.withHolder(first.variant);
+			stage.pass(30_000 + 250 * moment);
+			stage.holder.process().pause();
+			stage.fleet.addresses.set(0, stage.votingServer());
+			Instance rival = stage.fleet.start("billing");
+			rival.connections().get(1).cut(true);
+			stage.compete(rival);
+			stage.pass(8000);
+		}
+	}),
+
 	/** The rival has its sessions, and the declarations of its new server get lost. */
 	DECLARATION_IS_LOST((stage) -> {
 		Instance rival = stage.fleet.start("shop");
@@ -105,9 +122,7 @@ enum MovingServerStory {
 
 	/** Plays the story, and returns the number of grants. */
 	long play(MovingServerHistories variant) {
-		Stage stage = new Stage(variant);
-		stage.pass(8000);
-		stage.hold("held");
+		Stage stage = Stage.withHolder(variant);
 		this.steps.accept(stage);
 		stage.pass(15_000);
 		return stage.oracle.grants;
@@ -123,11 +138,21 @@ enum MovingServerStory {
 
 		final Instance holder;
 
+		final MovingServerHistories variant;
+
 		Stage(MovingServerHistories variant) {
+			this.variant = variant;
 			this.fleet = new NamedQuorum(this.world, variant, Duration.ofSeconds(6));
 			this.oracle = new MovingServerOracle(this.fleet);
 			this.fleet.addNodes(3);
 			this.holder = start();
+		}
+
+		static Stage withHolder(MovingServerHistories variant) {
+			Stage stage = new Stage(variant);
+			stage.pass(8000);
+			stage.hold("held");
+			return stage;
 		}
 
 		/** Starts an instance for which the last node is the slowest. */

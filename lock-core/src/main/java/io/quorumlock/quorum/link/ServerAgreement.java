@@ -30,10 +30,11 @@ import org.slf4j.Logger;
  * instance then counts no new grant of that node, and looks its address up again.
  * <p>
  * <b>Why it is safe.</b> Each quorum that includes the node also includes a witness. A
- * lease lasts no longer than its session on that witness, and the declaration that
- * accompanied the renewal lasts at least as long. Of two instances that declare different
- * processes to one witness, the later one learns of the rival before it counts a grant,
- * and waits until the other instance no longer counts any vote of its process.
+ * renewal on any node is accompanied by a declaration to each witness that the instance
+ * reaches, and that declaration lasts at least as long as the lease. Of two instances
+ * that declare different processes to one witness, the later one learns of the rival
+ * before it counts a grant, and waits until the other instance no longer counts any vote
+ * of its process.
  * <p>
  * <b>Why a restart stays short.</b> An instance stops declaring a former process as soon
  * as it has registered its leases again, for which the roll call waits too. The
@@ -120,6 +121,17 @@ public final class ServerAgreement {
 			if (!isPolling) {
 				pollFormers(node, witnessed);
 			}
+		}
+	}
+
+	/**
+	 * Makes the declarations outlast a renewal that is about to be sent to any node.
+	 * Otherwise, a lease could live on two nodes after its declaration has ended on the
+	 * third, which may be the only witness that a rival reads.
+	 */
+	public void renewing(Duration leaseTime) {
+		if (this.rules.declaresToAll()) {
+			this.witnesses.values().forEach((witness) -> witness.declareFor(leaseTime));
 		}
 	}
 

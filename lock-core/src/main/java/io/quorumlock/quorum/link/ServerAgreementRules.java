@@ -45,6 +45,11 @@ public class ServerAgreementRules {
 		return countsItsVotes;
 	}
 
+	/** Returns whether a renewal on one node renews the declarations on all nodes. */
+	boolean declaresToAll() {
+		return true;
+	}
+
 	/** Returns whether an instance withdraws its declarations when it shuts down. */
 	boolean withdraws(boolean keepsLocks) {
 		return !keepsLocks;

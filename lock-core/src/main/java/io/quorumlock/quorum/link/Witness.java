@@ -32,6 +32,9 @@ final class Witness {
 
 	static final Duration LONGEST_PAUSE = Duration.ofSeconds(1);
 
+	/** Renewals within this time share a declaration. A lease's margin covers it. */
+	private static final long SAME_MOMENT_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
+
 	/** A node that has failed so often, and is otherwise well, will not recover. */
 	private static final int LASTING_FAILURES = 3;
 
@@ -59,6 +62,8 @@ final class Witness {
 
 	private long lastHeard;
 
+	private long lastSentAt;
+
 	private int failures;
 
 	private boolean isOver;
@@ -71,6 +76,7 @@ final class Witness {
 		this.self = self;
 		this.thread = thread;
 		this.onAnswer = onAnswer;
+		this.lastSentAt = thread.nanos() - TimeUnit.MILLISECONDS.toNanos(self.guardMillis());
 	}
 
 	/** Sends a declaration, ahead of the operations that are sent after it. */
@@ -89,6 +95,14 @@ final class Witness {
 		long number = this.lastSent + 1;
 		send(uses, (answer) -> answered(number, subjects, answer));
 		schedule();
+	}
+
+	/** Sends a declaration, unless the latest one lasts for the given time from now. */
+	void declareFor(Duration time) {
+		long left = TimeUnit.MILLISECONDS.toNanos(this.self.guardMillis()) - (this.thread.nanos() - this.lastSentAt);
+		if (left + SAME_MOMENT_NANOS < time.toNanos() && this.link.isAvailable()) {
+			declare();
+		}
 	}
 
 	/**
@@ -114,6 +128,7 @@ final class Witness {
 	}
 
 	private void send(List<Use> uses, Consumer<Answer> reply) {
+		this.lastSentAt = this.thread.nanos();
 		this.link.send(new Declaration(this.self.id(), ++this.lastSent, this.self.holder(), this.self.guardMillis(),
 				List.copyOf(uses)), reply);
 	}

@@ -61,6 +61,11 @@ public final class ServerMutant extends MovingServerHistories {
 					boolean withdraws(boolean keepsLocks) {
 						return true;
 					}
+				}), instance("a renewal declares only to its own node", new ServerAgreementRules() {
+					@Override
+					boolean declaresToAll() {
+						return false;
+					}
 				}), instance("a rival is forgotten when its witness is slow", new ServerAgreementRules() {
 					@Override
 					boolean forgets(Declaration.Rival rival, long sinceReportMillis) {
