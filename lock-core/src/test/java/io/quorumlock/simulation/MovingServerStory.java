@@ -2,8 +2,10 @@ package io.quorumlock.simulation;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 
+import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.node.SyncOperation;
 import io.quorumlock.quorum.acquire.AcquireResult;
@@ -62,6 +64,32 @@ enum MovingServerStory {
 			rival.connections().get(1).cut(true);
 			stage.compete(rival);
 			stage.pass(8000);
+		}
+	}),
+
+	/**
+	 * The holder reaches a new server just before its lease ends, and a rival that gets
+	 * no messages wants the same lock. The rival declares at eight different moments.
+	 */
+	HOLDER_MOVES_AT_THE_LAST_MOMENT((first) -> {
+		first.compete(first.holder);
+		for (int moment = 0; moment < 8; moment++) {
+			Stage stage = new Stage(first.variant, true);
+			stage.pass(8000);
+			Lease lease = stage.hold("other");
+			stage.pass(250 * moment);
+			stage.compete(stage.fleet.start("shop"));
+			stage.holder.connections().get(1).cut(true);
+			stage.pass(7000);
+			NamedConnection moving = stage.holder.connections().get(0);
+			moving.cut(true);
+			while (lease.remaining().toMillis() > 500) {
+				stage.pass(10);
+			}
+			moving.address = stage.fleet.newServer();
+			moving.cut(false);
+			moving.lose(0);
+			stage.pass(5000);
 		}
 	}),
 
@@ -140,16 +168,17 @@ enum MovingServerStory {
 
 		final MovingServerHistories variant;
 
-		Stage(MovingServerHistories variant) {
+		Stage(MovingServerHistories variant, boolean isDeaf) {
 			this.variant = variant;
 			this.fleet = new NamedQuorum(this.world, variant, Duration.ofSeconds(6));
 			this.oracle = new MovingServerOracle(this.fleet);
+			this.fleet.isDeaf = isDeaf;
 			this.fleet.addNodes(3);
 			this.holder = start();
 		}
 
 		static Stage withHolder(MovingServerHistories variant) {
-			Stage stage = new Stage(variant);
+			Stage stage = new Stage(variant, false);
 			stage.pass(8000);
 			stage.hold("held");
 			return stage;
@@ -169,11 +198,14 @@ enum MovingServerStory {
 			return server;
 		}
 
-		void hold(String name) {
-			this.holder.engine()
-				.acquire(LeaseRequest.of(name), Duration.ZERO,
-						(result) -> this.oracle.granted(this.holder, ((AcquireResult.Acquired) result).lease()));
+		Lease hold(String name) {
+			AtomicReference<Lease> held = new AtomicReference<>();
+			this.holder.engine().acquire(LeaseRequest.of(name), Duration.ZERO, (result) -> {
+				held.set(((AcquireResult.Acquired) result).lease());
+				this.oracle.granted(this.holder, held.get());
+			});
 			pass(100);
+			return held.get();
 		}
 
 		void compete(Instance rival) {

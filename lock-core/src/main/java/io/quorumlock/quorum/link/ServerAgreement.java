@@ -180,6 +180,17 @@ public final class ServerAgreement {
 		return UNCONFIRMED;
 	}
 
+	/**
+	 * Returns whether a held lease may count the vote that a node has given it again. A
+	 * rival on another process could win the lock when the lease's other votes end, so it
+	 * has to have heard of the dispute by then.
+	 * @param heldNanos for how long the lease is held without that vote
+	 */
+	public boolean countsRegrant(int node, long heldNanos) {
+		WitnessedNode witnessed = this.nodes.get(node);
+		return witnessed == null || this.rules.countsRegrant(witnessed.rivalsHearWithin(heldNanos));
+	}
+
 	/** Returns whether a node's new grants do not count. Any thread may call this. */
 	public boolean isDisputed(int node) {
 		WitnessedNode witnessed = this.nodes.get(node);

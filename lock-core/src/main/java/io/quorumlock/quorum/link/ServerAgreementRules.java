@@ -29,6 +29,11 @@ public class ServerAgreementRules {
 		return hasConfirmed;
 	}
 
+	/** Returns whether a held lease counts the vote that a node has given it again. */
+	boolean countsRegrant(boolean rivalsHearInTime) {
+		return rivalsHearInTime;
+	}
+
 	/**
 	 * Returns for how long a process that is no longer connected is still declared. Its
 	 * votes count for up to one restart guard after its last answer.

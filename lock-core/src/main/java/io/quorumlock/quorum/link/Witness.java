@@ -200,8 +200,7 @@ final class Witness {
 			.mapToLong((other) -> other.nanosUntilFree(this.node))
 			.min()
 			.orElse(Long.MAX_VALUE);
-		// Longer than the time between two renewals, which make the timer unnecessary
-		long nanos = TimeUnit.MILLISECONDS.toNanos(this.self.guardMillis()) * 2 / 5;
+		long nanos = intervalNanos(this.self.guardMillis());
 		if (free == Long.MAX_VALUE) {
 			this.pauseNanos = FIRST_PAUSE_NANOS;
 		}
@@ -213,6 +212,14 @@ final class Witness {
 			this.pauseNanos = Math.min(2 * this.pauseNanos, LONGEST_PAUSE.toNanos());
 			declare();
 		});
+	}
+
+	/**
+	 * Returns the longest time between two declarations. It is longer than the time
+	 * between two renewals, which make the timer unnecessary.
+	 */
+	static long intervalNanos(long guardMillis) {
+		return TimeUnit.MILLISECONDS.toNanos(guardMillis) * 2 / 5;
 	}
 
 	private void cancelTimer() {

@@ -191,6 +191,18 @@ final class WitnessedNode {
 				: Long.MAX_VALUE;
 	}
 
+	/**
+	 * Returns whether every running rival hears of this instance's process within the
+	 * given time from now. Without announcements, that takes until its next declaration.
+	 */
+	boolean rivalsHearWithin(long nanos) {
+		if (!this.isUnheard && !this.isDisputed) {
+			return true;
+		}
+		long needed = REACTION_NANOS + (this.hasAnnouncements ? 0 : Witness.intervalNanos(this.guardMillis));
+		return nanos + (this.isDisputed ? this.ticker.nanos() - this.disputedAt : 0) >= needed;
+	}
+
 	boolean isUnheard() {
 		return this.isUnheard;
 	}

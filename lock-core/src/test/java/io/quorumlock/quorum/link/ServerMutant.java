@@ -46,6 +46,11 @@ public final class ServerMutant extends MovingServerHistories {
 					boolean countsBeside(boolean hasConfirmed) {
 						return true;
 					}
+				}), instance("a holder relies on a new server before its rivals know", new ServerAgreementRules() {
+					@Override
+					boolean countsRegrant(boolean rivalsHearInTime) {
+						return true;
+					}
 				}), instance("a lost server is no longer declared", new ServerAgreementRules() {
 					@Override
 					long declaredAfterLossMillis(long guardMillis) {
