@@ -125,17 +125,27 @@ class ServerAgreementTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void locksCauseNoDeclarations(boolean isNodeFrozen) {
-		if (isNodeFrozen) {
-			this.former.host.stop();
+	@ValueSource(strings = { "healthy", "frozen", "dead", "refusing" })
+	void locksCauseNoDeclarations(String firstNode) {
+		switch (firstNode) {
+			case "frozen" -> this.former.host.stop();
+			case "dead" -> {
+				this.former.host.crash();
+				this.fleet.point(0, this.former);
+				this.first.connections().get(0).lose(0);
+			}
+			case "refusing" -> this.former.node.takesWrites = false;
+			default -> {
+			}
 		}
 		takeLocks(500);
-		long before = declarations();
+		// Each call asks a refusing node for its status, which a declaration accompanies
+		int skipped = firstNode.equals("refusing") ? 1 : 0;
+		long before = declarations(skipped);
 		takeLocks(1000);
 		// Each node gets one with each heartbeat or probe, which these ten seconds may
 		// include
-		assertThat(declarations() - before).isLessThan(30);
+		assertThat(declarations(skipped) - before).isLessThan(30);
 	}
 
 	private void takeLocks(int count) {
@@ -147,8 +157,12 @@ class ServerAgreementTests {
 		}
 	}
 
-	private long declarations() {
-		return this.first.connections().stream().mapToLong((connection) -> connection.declarations).sum();
+	private long declarations(int skippedNodes) {
+		return this.first.connections()
+			.stream()
+			.skip(skippedNodes)
+			.mapToLong((connection) -> connection.declarations)
+			.sum();
 	}
 
 }

@@ -63,6 +63,12 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 		return Integer.bitCount(prompt) >= this.quorum && this.intact.canSpare(node, prompt);
 	}
 
+	/** Returns whether a node is slow or has failed, while a quorum is prompt. */
+	public boolean isOutsidePromptQuorum(int node) {
+		return !link(node).isPrompt()
+				&& IntStream.range(0, size()).filter((other) -> link(other).isPrompt()).count() >= this.quorum;
+	}
+
 	/** Says in a sentence whether locks work while one of several nodes does not. */
 	public String outlookWithout(String name) {
 		int voting = 0;

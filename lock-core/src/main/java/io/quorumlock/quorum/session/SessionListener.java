@@ -4,8 +4,14 @@ package io.quorumlock.quorum.session;
 public interface SessionListener {
 
 	/**
-	 * Called before a session is opened or renewed. Operations that the listener sends go
-	 * ahead of that request.
+	 * Called before a session is opened, which each call for a lock tries while the node
+	 * has failed. Operations that the listener sends go ahead of that request.
+	 */
+	void opening(int node);
+
+	/**
+	 * Called before a session is renewed. Operations that the listener sends go ahead of
+	 * that request.
 	 */
 	void renewing(int node);
 

@@ -395,7 +395,7 @@ final class Watchdog {
 		}
 		this.current = session;
 		this.timer.wakeAfter(intervalNanos(), this);
-		this.listener.renewing(this.node);
+		this.listener.opening(this.node);
 		Asked asked = ask();
 		this.link.send(
 				new Operation.Open(session.id(), this.times.leaseMillis(), this.self.id(), this.self.replyChannel()),
