@@ -80,6 +80,15 @@ class OverloadSimulationTests {
 		requireNoViolation(1799120090233L, List.of(Spell.LASTING_OVERLOAD, Spell.RETURNING_MINORITY));
 	}
 
+	/**
+	 * In this history, five distant nodes have room at such different moments that a
+	 * fifth of their work is lost if each simply serves its newest request.
+	 */
+	@Test
+	void overloadedNodesServeTheSameCalls() {
+		playMixedSpells(1799214905139L);
+	}
+
 	private static void playMixedSpells(long seed) {
 		SplittableRandom random = new SplittableRandom(seed);
 		requireNoViolation(seed, random.ints(3, 0, MIXED.size()).mapToObj(MIXED::get).toList());

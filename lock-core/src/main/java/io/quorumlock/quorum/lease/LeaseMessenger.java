@@ -64,6 +64,16 @@ public final class LeaseMessenger {
 		}
 	}
 
+	/** Tells the links that a node has granted the lease, which needs further votes. */
+	public static void noteGrant(QuorumLease lease) {
+		VotingNodes nodes = lease.group().nodes();
+		for (int node = 0; node < nodes.size(); node++) {
+			for (String name : lease.names()) {
+				nodes.link(node).grantedElsewhere(lease.number(), name);
+			}
+		}
+	}
+
 	/** Tells the links that the caller has stopped waiting for their votes. */
 	static void noteCallerGaveUp(QuorumLease lease) {
 		VotingNodes nodes = lease.group().nodes();

@@ -120,6 +120,19 @@ final class Backlog {
 		this.oldestGaveUp |= position != null && position.equals(this.acquires.firstKey());
 	}
 
+	/**
+	 * Makes an acquire the newest one, if the newest goes first. The nodes have room at
+	 * different moments, so each would otherwise grant names that the others never reach.
+	 */
+	void grantedElsewhere(long lease, String name) {
+		if (this.oldestGaveUp) {
+			this.positions.computeIfPresent(new AcquireKey(lease, name), (key, position) -> {
+				this.acquires.put(++this.lastPosition, Objects.requireNonNull(this.acquires.remove(position)));
+				return this.lastPosition;
+			});
+		}
+	}
+
 	/** Drops the acquire of a lease for a name, if it has not been sent. */
 	void withdraw(long lease, String name) {
 		Long position = this.positions.isEmpty() ? null : this.positions.remove(new AcquireKey(lease, name));

@@ -73,6 +73,19 @@ class BacklogTests {
 	}
 
 	@Test
+	void grantOfAnotherNodeChangesTheOrderOnlyWhileTheNewestIsServedFirst() {
+		add(acquire(1), acquire(2), acquire(3), acquire(4), acquire(5), acquire(6));
+		this.backlog.grantedElsewhere(1, "name");
+		assertThat(take(1)).containsExactly(acquire(1));
+		giveUp(2);
+		this.backlog.grantedElsewhere(1, "name");
+		this.backlog.grantedElsewhere(3, "name");
+		this.backlog.grantedElsewhere(4, "name");
+		this.backlog.withdraw(3, "name");
+		assertThat(take(10)).containsExactly(acquire(4), acquire(6), acquire(5));
+	}
+
+	@Test
 	void orderIsKeptWhenOtherNodesHaveDecidedForTheOldest() {
 		add(acquire(1), acquire(2), acquire(3), acquire(4));
 		this.backlog.withdraw(1, "name");
