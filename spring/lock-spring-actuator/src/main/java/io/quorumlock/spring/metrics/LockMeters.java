@@ -74,7 +74,8 @@ public enum LockMeters implements MeterDocumentation {
 	NODE_LATENCY("lock.node.latency", "How long the last answer of the node took.", Type.GAUGE, Tag.NODE),
 
 	NODE_USABLE("lock.node.usable",
-			"1 if the node was connected and accepted writes at the last renewal or health check, and 0 otherwise.",
+			"1 if the node is connected and accepts writes, and 0 otherwise. Full memory shows only after a call or "
+					+ "a health check, and its repair within ten seconds.",
 			Type.GAUGE, Tag.NODE),
 
 	NODE_BREAKER("lock.node.breaker",
