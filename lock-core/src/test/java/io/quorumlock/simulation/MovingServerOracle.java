@@ -45,14 +45,13 @@ final class MovingServerOracle {
 	void granted(Instance instance, Lease lease) {
 		this.grants++;
 		this.holdings.removeIf((each) -> !each.isHeld());
-		Holding won = new Holding(instance, lease, votes(instance, lease));
+		long now = this.fleet.world.now();
+		Holding won = new Holding(instance, lease, now, votes(instance, lease, now));
 		for (Holding other : this.holdings) {
 			if (other.lease().lock().equals(lease.lock())) {
 				throw new Violation("I1", "%s and %s both hold %s".formatted(other, won, lease.lock()));
 			}
-			for (RedisProcess counted : votes(other.instance(), other.lease())) {
-				// guarantees.adoc#one-name speaks of new grants: a holder that has moved
-				// registers its locks on the new server at once
+			for (RedisProcess counted : votes(other.instance(), other.lease(), other.wonAt())) {
 				if (other.wonWith().contains(counted)
 						&& won.wonWith().stream().anyMatch((vote) -> differ(vote, counted))) {
 					throw new Violation("I16", "%s has won while %s counts %s".formatted(won, other, counted));
@@ -70,10 +69,18 @@ final class MovingServerOracle {
 		return one.identity().equals(other.identity()) && !one.equals(other);
 	}
 
-	private static List<RedisProcess> votes(Instance instance, Lease lease) {
+	/**
+	 * Leaves out the votes from after a move, also from a move back. A holder registers
+	 * its locks there at once, and guarantees.adoc#one-name speaks of new grants.
+	 */
+	private static List<RedisProcess> votes(Instance instance, Lease lease, long wonAt) {
 		List<RedisProcess> votes = new ArrayList<>();
 		for (int node = 0; node < instance.connections().size(); node++) {
-			VoteAccess.sessions(lease, node).map(instance.connections().get(node)::processOf).forEach(votes::add);
+			NamedConnection connection = instance.connections().get(node);
+			VoteAccess.sessions(lease, node)
+				.filter((session) -> !connection.hasMovedBefore(session, wonAt))
+				.map(connection::processOf)
+				.forEach(votes::add);
 		}
 		return votes;
 	}
@@ -110,7 +117,7 @@ final class MovingServerOracle {
 		}
 	}
 
-	private record Holding(Instance instance, Lease lease, List<RedisProcess> wonWith) {
+	private record Holding(Instance instance, Lease lease, long wonAt, List<RedisProcess> wonWith) {
 
 		/** A holder goes on working after its lock manager has shut down. */
 		boolean isHeld() {

@@ -5,8 +5,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -59,6 +61,11 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 
 	long connectedAt;
 
+	/** When each session was opened, and when the connection last changed its process. */
+	private final Map<SessionId, Long> openedAt = new HashMap<>();
+
+	private final NavigableSet<Long> moves = new TreeSet<>();
+
 	private long lookedUpAt;
 
 	private long connections;
@@ -70,6 +77,8 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 	long latency;
 
 	long declarations;
+
+	long regrants;
 
 	/** An additional delay of the next message, and how many requests are lost. */
 	long nextDelay;
@@ -118,6 +127,9 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 				&& found.node.incarnation().startedAt() < this.servedAtMicros) {
 			// The rule of arrival-rules.lua for servers that have run side by side
 			found.node.restart();
+		}
+		if (!this.process.equals(this.latest)) {
+			this.moves.add(this.world.now());
 		}
 		this.latest = this.process;
 		this.isLeftBehind = false;
@@ -171,6 +183,12 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 		return this.sessions.get(session);
 	}
 
+	/** Returns whether the process has changed between a time and a session's opening. */
+	boolean hasMovedBefore(SessionId session, long since) {
+		Long move = this.moves.higher(since);
+		return move != null && move <= this.openedAt.get(session);
+	}
+
 	@Override
 	public void submit(List<Operation> operations, Consumer<BatchResult> result) {
 		SimulatedConnection used = this.open;
@@ -178,10 +196,12 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 			this.client.execute(() -> result.accept(new Answer.NotSent("not connected")));
 			return;
 		}
-		operations.stream()
-			.filter(Operation.Open.class::isInstance)
-			.forEach((open) -> this.sessions.put(open.session(), this.process));
+		operations.stream().filter(Operation.Open.class::isInstance).forEach((open) -> {
+			this.sessions.put(open.session(), this.process);
+			this.openedAt.put(open.session(), this.world.now());
+		});
 		this.declarations += operations.stream().filter(Declaration.class::isInstance).count();
+		this.regrants += operations.stream().filter(Operation.Regrant.class::isInstance).count();
 		long sentAt = this.server.node.nowMicros();
 		this.pending.add(result);
 		used.submit(operations, (answers) -> {

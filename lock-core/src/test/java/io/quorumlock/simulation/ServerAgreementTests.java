@@ -148,6 +148,45 @@ class ServerAgreementTests {
 		assertThat(declarations(skipped) - before).isLessThan(30);
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void holdersOfShortLeasesDoNotWaitForEachOtherAfterARestart(boolean isDeaf) {
+		List<Instance> holders = startHoldersOfShortLeases(isDeaf);
+		restartFormerServer();
+		this.world.runFor(5 * SECOND);
+		assertThat(holders).allMatch((holder) -> holder.counts(0));
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void holderAsksRarelyForAVoteThatDoesNotCountYet(boolean isDeaf) {
+		List<Instance> holders = startHoldersOfShortLeases(isDeaf);
+		this.fleet.kill(holders.get(1));
+		restartFormerServer();
+		this.world.runFor(20 * SECOND);
+		assertThat(holders.get(0).connections().get(0).regrants).isBetween(1L, 30L);
+	}
+
+	private List<Instance> startHoldersOfShortLeases(boolean isDeaf) {
+		this.fleet.stop(this.first);
+		this.fleet.point(0, this.former);
+		this.fleet.isDeaf = isDeaf;
+		List<Instance> holders = List.of(this.fleet.start("shop"), this.fleet.start("shop"));
+		this.world.runFor(60 * SECOND);
+		for (Instance holder : holders) {
+			holder.engine()
+				.acquire(LeaseRequest.of("of-" + holder.process()).withLeaseTime(Duration.ofSeconds(20)), Duration.ZERO,
+						(result) -> assertThat(result).isInstanceOf(AcquireResult.Acquired.class));
+		}
+		this.world.runFor(SECOND);
+		return holders;
+	}
+
+	private void restartFormerServer() {
+		this.fleet.crash(this.former, 0);
+		this.former.restart(false);
+	}
+
 	private void takeLocks(int count) {
 		for (int i = 0; i < count; i++) {
 			this.first.engine()

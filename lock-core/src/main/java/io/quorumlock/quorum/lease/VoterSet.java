@@ -90,6 +90,11 @@ public final class VoterSet {
 		return this.nodes & ~(1 << node);
 	}
 
+	/** Returns the bit set without a node's former vote. */
+	int withoutFormer(int node) {
+		return without(node + FORMER);
+	}
+
 	/**
 	 * Returns the bit set in which a node's current vote has become a former vote.
 	 * @param again whether the node's earlier former session is still valid, so that an
