@@ -48,6 +48,9 @@ final class MovingServerOracle {
 		long now = this.fleet.world.now();
 		Holding won = new Holding(instance, lease, now, votes(instance, lease, now));
 		for (Holding other : this.holdings) {
+			if (lacksWitness(instance, other.instance())) {
+				continue;
+			}
 			if (other.lease().lock().equals(lease.lock())) {
 				throw new Violation("I1", "%s and %s both hold %s".formatted(other, won, lease.lock()));
 			}
@@ -63,6 +66,24 @@ final class MovingServerOracle {
 			throw new Violation("I2", "%s has won %s after the token %d".formatted(won, lease, former));
 		}
 		this.holdings.add(won);
+	}
+
+	/**
+	 * Returns whether two instances use different servers for a node, and read no server
+	 * in common (guarantees.adoc#one-name). That happens if a connection is reset while
+	 * the other instance is cut off from the remaining node.
+	 */
+	private static boolean lacksWitness(Instance one, Instance other) {
+		boolean differs = false;
+		for (int node = 0; node < one.connections().size(); node++) {
+			NamedConnection first = one.connections().get(node);
+			NamedConnection second = other.connections().get(node);
+			if (first.server == second.server && first.isRead() && second.isRead()) {
+				return false;
+			}
+			differs |= first.server != second.server && first.connected() && second.connected();
+		}
+		return differs;
 	}
 
 	private static boolean differ(RedisProcess one, RedisProcess other) {

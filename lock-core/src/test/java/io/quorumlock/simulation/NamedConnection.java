@@ -59,6 +59,8 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 
 	private SimulatedConnection open;
 
+	private SimulatedConnection answeredOn;
+
 	long connectedAt;
 
 	/** When each session was opened, and when the connection last changed its process. */
@@ -183,6 +185,11 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 		return this.sessions.get(session);
 	}
 
+	/** Returns whether the server has answered on this connection, and is in reach. */
+	boolean isRead() {
+		return connected() && !this.isCut && this.answeredOn == this.open;
+	}
+
 	/** Returns whether the process has changed between a time and a session's opening. */
 	boolean hasMovedBefore(SessionId session, long since) {
 		Long move = this.moves.higher(since);
@@ -207,6 +214,7 @@ final class NamedConnection implements SyncableNode, WitnessNode, Weather {
 		used.submit(operations, (answers) -> {
 			if (used == this.open && this.pending.remove(result)) {
 				this.servedAtMicros = sentAt;
+				this.answeredOn = used;
 				result.accept(answers);
 			}
 		});
