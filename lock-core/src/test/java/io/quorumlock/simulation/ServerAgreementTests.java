@@ -13,6 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -149,9 +150,9 @@ class ServerAgreementTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void holdersOfShortLeasesDoNotWaitForEachOtherAfterARestart(boolean isDeaf) {
-		List<Instance> holders = startHoldersOfShortLeases(isDeaf);
+	@CsvSource({ "false, 1", "true, 1", "false, 600", "true, 600" })
+	void holdersOfShortLeasesDoNotWaitForEachOtherAfterARestart(boolean isDeaf, int leases) {
+		List<Instance> holders = startHoldersOfShortLeases(isDeaf, leases);
 		restartFormerServer();
 		this.world.runFor(5 * SECOND);
 		assertThat(holders).allMatch((holder) -> holder.counts(0));
@@ -160,23 +161,26 @@ class ServerAgreementTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void holderAsksRarelyForAVoteThatDoesNotCountYet(boolean isDeaf) {
-		List<Instance> holders = startHoldersOfShortLeases(isDeaf);
+		List<Instance> holders = startHoldersOfShortLeases(isDeaf, 1);
 		this.fleet.kill(holders.get(1));
 		restartFormerServer();
 		this.world.runFor(20 * SECOND);
 		assertThat(holders.get(0).connections().get(0).regrants).isBetween(1L, 30L);
 	}
 
-	private List<Instance> startHoldersOfShortLeases(boolean isDeaf) {
+	private List<Instance> startHoldersOfShortLeases(boolean isDeaf, int leases) {
 		this.fleet.stop(this.first);
 		this.fleet.point(0, this.former);
 		this.fleet.isDeaf = isDeaf;
 		List<Instance> holders = List.of(this.fleet.start("shop"), this.fleet.start("shop"));
 		this.world.runFor(60 * SECOND);
 		for (Instance holder : holders) {
-			holder.engine()
-				.acquire(LeaseRequest.of("of-" + holder.process()).withLeaseTime(Duration.ofSeconds(20)), Duration.ZERO,
-						(result) -> assertThat(result).isInstanceOf(AcquireResult.Acquired.class));
+			for (int i = 0; i < leases; i++) {
+				holder.engine()
+					.acquire(LeaseRequest.of(i + "-of-" + holder.process()).withLeaseTime(Duration.ofSeconds(20)),
+							Duration.ZERO, (result) -> assertThat(result).isInstanceOf(AcquireResult.Acquired.class));
+				this.world.runFor(SECOND / 100);
+			}
 		}
 		this.world.runFor(SECOND);
 		return holders;
