@@ -111,12 +111,19 @@ final class UnpooledConnectionOpeners {
 			running = this.pool.get("createPool");
 			this.factory = running;
 		}
-		if (this.pool.call("getDataSource") instanceof XADataSource) {
+		Object source = this.pool.call("getDataSource");
+		if (source instanceof XADataSource) {
 			throw new IllegalStateException("XA connections are not supported");
 		}
 		ReflectiveObject physical = this.pool.create("org.apache.tomcat.jdbc.pool.PooledConnection",
 				this.pool.call("getPoolProperties"), running.target());
-		physical.call("connect");
+		if (Boolean.TRUE.equals(running.call("isClosed"))) {
+			// The method "connect" refuses to work for a closed pool
+			physical.call((source != null) ? "connectUsingDataSource" : "connectUsingDriver");
+		}
+		else {
+			physical.call("connect");
+		}
 		return setUp(physical.get("getConnection").as(Connection.class), "getDefaultCatalog", null, "getInitSQL");
 	}
 
