@@ -26,7 +26,7 @@ class AliasConflictTests {
 			.isThrownBy(() -> new SpringApplicationBuilder(Application.class).web(WebApplicationType.NONE)
 				.properties("spring.docker.compose.enabled=false")
 				.run());
-		assertThat(output).contains("APPLICATION FAILED TO START", "Orders.pay", "Set only one of them");
+		assertThat(output).contains("APPLICATION FAILED TO START", "$Orders", "pay", "Set only one of them");
 	}
 
 	@ComponentScan
