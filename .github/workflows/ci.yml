@@ -25,12 +25,13 @@ jobs:
       - name: Install the build tools
         run: |
           apt-get update
-          apt-get install -y --no-install-recommends bzip2 ca-certificates curl git iproute2 maven openjdk-17-jdk-headless
+          apt-get install -y --no-install-recommends bzip2 ca-certificates curl git iproute2
           git config --global --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/checkout@v7
         with:
           # The tests build the released versions from the history.
           fetch-depth: 0
+      - uses: ./.github/actions/java
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none

@@ -29,10 +29,7 @@ jobs:
             exit 1
           fi
       # There is no cache, so that nothing from another run gets into a release.
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
+      - uses: ./.github/actions/java
       - name: Publish all modules to Maven Central
         env:
           SIGNING_KEY: ${{ secrets.SIGNING_KEY }}

@@ -37,6 +37,7 @@ s/starter-webmvc/starter-web/
 s/"server\.port=0",/& "management.endpoint.health.probes.enabled=true",/
 s/(<spring-integration.version>)[^<]*/\16.5.0/
 s/(<spring-cloud-stream.version>)[^<]*/\14.3.0/
+s/(<mybatis-spring.version>)[^<]*/\13.0.6/
 s/(<shedlock.version>)[^<]*/\16.10.0/
 /<artifactId>opentelemetry-jdbc</,/<version>/s/(<version>)[^<]*/\12.15.0-alpha/
 

@@ -64,10 +64,7 @@
 			<property name="scope" value="public" />
 		</module>
 		<module name="InvalidJavadocPosition" />
-		<module name="JavadocStyle">
-			<property name="checkFirstSentence" value="true" />
-			<property name="scope" value="public" />
-		</module>
+		<module name="SummaryJavadoc" />
 		<module name="NonEmptyAtclauseDescription" />
 
 		<!-- Code -->

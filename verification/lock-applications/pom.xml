@@ -164,7 +164,7 @@
 		<dependency>
 			<groupId>io.projectreactor.tools</groupId>
 			<artifactId>blockhound</artifactId>
-			<version>1.0.13.RELEASE</version>
+			<version>1.0.19.RELEASE</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -207,7 +207,7 @@
 			<!-- The default pool of a JNDI DataSource, for WarTests -->
 			<groupId>org.apache.tomcat</groupId>
 			<artifactId>tomcat-dbcp</artifactId>
-			<version>11.0.18</version>
+			<version>11.0.30</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -141,7 +141,7 @@
 				<!-- Compares what the releases offer with all modules -->
 				<groupId>com.github.siom79.japicmp</groupId>
 				<artifactId>japicmp-maven-plugin</artifactId>
-				<version>0.26.5</version>
+				<version>1.1.0</version>
 				<configuration>
 					<newVersions>
 						<dependency>

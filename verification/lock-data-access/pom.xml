@@ -75,8 +75,6 @@
 		<dependency>
 			<groupId>org.jooq</groupId>
 			<artifactId>jooq</artifactId>
-			<!-- Later versions need Java 21 -->
-			<version>3.19.40</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

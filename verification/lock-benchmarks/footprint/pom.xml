@@ -7,7 +7,7 @@
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
-		<version>4.2.0</version>
+		<version>4.2.1</version>
 		<relativePath />
 	</parent>
 
@@ -18,7 +18,7 @@
 	<description>The service that the workload "footprint" starts. Each profile locks its two jobs in another way.</description>
 
 	<properties>
-		<java.version>17</java.version>
+		<java.version>25</java.version>
 		<!-- The workload passes the versions of the build, and a directory for each profile -->
 		<lock.version>1.0.0-SNAPSHOT</lock.version>
 		<shedlock.version>7.10.1</shedlock.version>

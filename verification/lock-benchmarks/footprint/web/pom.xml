@@ -7,7 +7,7 @@
 	<parent>
 		<groupId>org.springframework.boot</groupId>
 		<artifactId>spring-boot-starter-parent</artifactId>
-		<version>4.2.0</version>
+		<version>4.2.1</version>
 		<relativePath />
 	</parent>
 
@@ -18,10 +18,10 @@
 	<description>The service that the workload "footprint" starts on Redis. Each profile locks its method in another way.</description>
 
 	<properties>
-		<java.version>17</java.version>
+		<java.version>25</java.version>
 		<!-- The workload passes the versions of the build, and a directory for each profile -->
 		<lock.version>1.0.0-SNAPSHOT</lock.version>
-		<redisson.version>4.8.0</redisson.version>
+		<redisson.version>4.9.0</redisson.version>
 		<shedlock.version>7.10.1</shedlock.version>
 		<output>${project.basedir}/target</output>
 		<!-- The package that has the locked method -->

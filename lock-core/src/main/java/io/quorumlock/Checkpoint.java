@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A short string that the holder of a lock saves in the store for the next holder, for
- * example to record how far a long import has come:
+ * A short string that the holder of a lock saves in the store for the next holder. For
+ * example, it can record how far a long import has come:
  *
  * <pre class="code">
  * Checkpoint progress = lease.checkpoint("last-id");

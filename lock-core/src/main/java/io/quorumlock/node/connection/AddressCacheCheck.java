@@ -22,32 +22,24 @@ public final class AddressCacheCheck {
 	private static final Pattern FIXED = Pattern.compile("[0-9.]+|.*:.*|(?i)localhost");
 
 	private static final AddressCacheCheck OF_THIS_JVM = new AddressCacheCheck(Security::getProperty,
-			System::getProperty, hasSecurityManager(), logger);
+			System::getProperty, logger);
 
 	private final UnaryOperator<@Nullable String> securityProperties;
 
 	private final UnaryOperator<@Nullable String> systemProperties;
 
-	private final boolean hasSecurityManager;
-
 	private final WarnOnce warning;
 
 	AddressCacheCheck(UnaryOperator<@Nullable String> securityProperties,
-			UnaryOperator<@Nullable String> systemProperties, boolean hasSecurityManager, Logger log) {
+			UnaryOperator<@Nullable String> systemProperties, Logger log) {
 		this.securityProperties = securityProperties;
 		this.systemProperties = systemProperties;
-		this.hasSecurityManager = hasSecurityManager;
 		this.warning = new WarnOnce(log);
 	}
 
 	/** Checks the settings of this JVM, if one of the hosts is a name. */
 	public static void checkThisJvm(Collection<String> hosts) {
-		try {
-			OF_THIS_JVM.check(hosts);
-		}
-		catch (SecurityException ex) {
-			logger.debug("The settings of the JVM's address cache cannot be read", ex);
-		}
+		OF_THIS_JVM.check(hosts);
 	}
 
 	void check(Collection<String> hosts) {
@@ -55,14 +47,14 @@ public final class AddressCacheCheck {
 		if (name == null) {
 			return;
 		}
-		if (isForever("ttl", this.hasSecurityManager)) {
+		if (isForever("ttl")) {
 			this.warning.about("addresses")
 				.log("This JVM caches the addresses of host names for ever. If the lock store '{}' moves to another "
 						+ "address, this instance cannot reach it until it is restarted. Set the security property "
 						+ "'networkaddress.cache.ttl' in the file java.security to a number of seconds, "
 						+ "such as 30", name);
 		}
-		if (isForever("negative.ttl", false)) {
+		if (isForever("negative.ttl")) {
 			this.warning.about("failures")
 				.log("This JVM caches failed look-ups of host names for ever. If DNS does not know the lock store "
 						+ "'{}' for a moment, this instance cannot reach it until it is restarted. Set the security "
@@ -72,12 +64,12 @@ public final class AddressCacheCheck {
 	}
 
 	/** Reads a setting as the JVM does, which prefers the security property. */
-	private boolean isForever(String setting, boolean byDefault) {
+	private boolean isForever(String setting) {
 		Integer seconds = number(this.securityProperties.apply("networkaddress.cache." + setting));
 		if (seconds == null) {
 			seconds = number(this.systemProperties.apply("sun.net.inetaddr." + setting));
 		}
-		return (seconds != null) ? seconds < 0 : byDefault;
+		return seconds != null && seconds < 0;
 	}
 
 	private static @Nullable Integer number(@Nullable String text) {
@@ -87,11 +79,6 @@ public final class AddressCacheCheck {
 		catch (NumberFormatException ex) {
 			return null;
 		}
-	}
-
-	@SuppressWarnings("removal")
-	private static boolean hasSecurityManager() {
-		return System.getSecurityManager() != null;
 	}
 
 }

@@ -23,44 +23,39 @@ class AddressCacheCheckTests {
 
 	@ParameterizedTest
 	@CsvSource(textBlock = """
-			   ,    , false, 0
-			   ,    , true,  1
-			30 ,    , true,  0
-			0  ,    , false, 0
-			-1 ,    , false, 1
-			-1 , 30 , false, 1
-			   , -1 , false, 1
-			30 , -1 , false, 0
-			x  , -5 , false, 1
+			   ,    , 0
+			0  ,    , 0
+			-1 ,    , 1
+			-1 , 30 , 1
+			   , -1 , 1
+			30 , -1 , 0
+			x  , -5 , 1
 			""")
-	void warnsOnceIfAddressesNeverExpire(String securityValue, String systemValue, boolean hasManager, int expected) {
+	void warnsOnceIfAddressesNeverExpire(String securityValue, String systemValue, int expected) {
 		this.security.put("networkaddress.cache.ttl", securityValue);
 		this.system.put("sun.net.inetaddr.ttl", systemValue);
-		assertThat(warnings(hasManager, "127.0.0.1", "redis-1")).hasSize(expected)
+		assertThat(warnings("127.0.0.1", "redis-1")).hasSize(expected)
 			.allSatisfy((warning) -> assertThat(warning).contains("'redis-1'", "'networkaddress.cache.ttl'"));
 	}
 
 	@Test
 	void warnsIfFailuresNeverExpire() {
 		this.security.put("networkaddress.cache.negative.ttl", "-1");
-		assertThat(warnings(false, "redis-1")).singleElement()
-			.asString()
-			.contains("'networkaddress.cache.negative.ttl'");
+		assertThat(warnings("redis-1")).singleElement().asString().contains("'networkaddress.cache.negative.ttl'");
 	}
 
 	@Test
 	void addressesThatCannotChangeGetNoWarning() {
 		this.security.put("networkaddress.cache.ttl", "-1");
-		assertThat(warnings(false, "127.0.0.1", "::1", "[::1]", "localhost")).isEmpty();
+		assertThat(warnings("127.0.0.1", "::1", "[::1]", "localhost")).isEmpty();
 	}
 
-	private List<String> warnings(boolean hasSecurityManager, String... hosts) {
+	private List<String> warnings(String... hosts) {
 		ListAppender<ILoggingEvent> entries = new ListAppender<>();
 		entries.start();
 		Logger logger = new LoggerContext().getLogger("cache");
 		logger.addAppender(entries);
-		AddressCacheCheck check = new AddressCacheCheck(this.security::get, this.system::get, hasSecurityManager,
-				logger);
+		AddressCacheCheck check = new AddressCacheCheck(this.security::get, this.system::get, logger);
 		check.check(List.of(hosts));
 		check.check(List.of(hosts));
 		return entries.list.stream().map(ILoggingEvent::getFormattedMessage).toList();

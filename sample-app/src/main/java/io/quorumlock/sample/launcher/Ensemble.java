@@ -145,10 +145,8 @@ final class Ensemble implements Machinery, AutoCloseable {
 		List<String> options = new ArrayList<>(ChildJvm.SMALL);
 		// Files that a killed instance leaves there are deleted with all others
 		options.add("-Djava.io.tmpdir=" + this.directory);
-		if (Runtime.version().feature() >= 24) {
-			// Netty and Tomcat use features that these JDKs warn of
-			options.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
-		}
+		// Netty and Tomcat use features that the JDK warns of
+		options.addAll(List.of("--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow"));
 		ChildJvm.Builder command = ChildJvm.of(InstanceMain.class)
 			.options(options)
 			.arguments(this.settings.arguments())

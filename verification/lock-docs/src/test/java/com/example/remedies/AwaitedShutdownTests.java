@@ -28,8 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests which settings let locked work finish if it needs longer than the five seconds
- * for which the lock manager waits at a shutdown. Before JDK 21, Spring Boot ignores the
- * request for virtual threads.
+ * for which the lock manager waits at a shutdown.
  */
 @RealTime
 @ExtendWith(OutputCaptureExtension.class)
@@ -58,7 +57,7 @@ class AwaitedShutdownTests {
 	@ParameterizedTest
 	@CsvSource({ "execution, false", "scheduling, true" })
 	void byDefaultWorkFinishesOnlyOnPlatformThreads(String group, boolean virtual) {
-		boolean isAwaited = !virtual || Runtime.version().feature() < 21;
+		boolean isAwaited = !virtual;
 		assertThat(finishes(group, virtual, isAwaited)).isEqualTo(isAwaited);
 	}
 

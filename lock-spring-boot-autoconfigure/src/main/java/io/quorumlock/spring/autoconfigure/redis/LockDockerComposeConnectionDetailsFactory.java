@@ -27,6 +27,8 @@ class LockDockerComposeConnectionDetailsFactory
 
 		private final Node node;
 
+		// The replacement for ConnectionPorts.get(int) is missing in Spring Boot 3.5
+		@SuppressWarnings("removal")
 		LockDockerComposeConnectionDetails(RunningService service) {
 			super(service);
 			this.node = new Node(service.host(), service.ports().get(PORT), 0, null, null, getSslBundle(service));

@@ -155,6 +155,12 @@ class DockerComposeQuorumTests {
 			return this.port;
 		}
 
+		// Spring Boot 3.5 does not declare this method
+		@SuppressWarnings("MissingOverride")
+		public int get(int containerPort, String protocol) {
+			return get(containerPort);
+		}
+
 		@Override
 		public List<Integer> getAll() {
 			return List.of(this.port);

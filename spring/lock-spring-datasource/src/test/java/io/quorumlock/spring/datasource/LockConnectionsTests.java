@@ -135,7 +135,9 @@ class LockConnectionsTests {
 			}
 			connections.getConnection().abort(Runnable::run);
 			assertThat(new JdbcTemplate(pool.dataSource()).queryForObject("select 1", Integer.class)).isOne();
-			assertThat(warnings.lines()).isEmpty();
+			// At its first use, c3p0 asks every application to set this property
+			assertThat(warnings.lines()).filteredOn((line) -> !line.contains("byNameInstantiation.enforceWhitelist"))
+				.isEmpty();
 		}
 	}
 

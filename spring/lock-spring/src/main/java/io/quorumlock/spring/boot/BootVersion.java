@@ -35,13 +35,9 @@ public final class BootVersion implements ApplicationContextInitializer<Configur
 		}
 	}
 
-	/**
-	 * Returns whether the application has enabled virtual threads and the JDK supports
-	 * them.
-	 */
+	/** Returns whether the application has enabled virtual threads. */
 	public static boolean hasVirtualThreads(Environment environment) {
-		return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false)
-				&& Runtime.version().feature() >= 21;
+		return environment.getProperty("spring.threads.virtual.enabled", boolean.class, false);
 	}
 
 	/**

@@ -37,28 +37,17 @@ final class MemberClient implements AutoCloseable {
 	 */
 	private final Lock lookingUp = new ReentrantLock();
 
-	/** The thread of the HTTP client, once it has run a task. */
-	private volatile @Nullable Thread selector;
-
 	MemberClient(URI member, @Nullable SSLContext ssl, Lookup lookup) {
 		this.member = Objects.requireNonNull(UriAuthority.of(member));
 		this.lookup = lookup;
 		HttpClient.Builder builder = HttpClient.newBuilder()
 			.version(HttpClient.Version.HTTP_1_1)
 			.proxy(HttpClient.Builder.NO_PROXY)
-			.executor(this::runHere);
+			.executor(Runnable::run);
 		if (ssl != null) {
 			builder.sslContext(ssl);
 		}
 		this.http = builder.build();
-	}
-
-	/** Runs a task of the HTTP client on the calling thread. */
-	private void runHere(Runnable task) {
-		if (this.selector == null && Thread.currentThread().getName().endsWith("-SelectorManager")) {
-			this.selector = Thread.currentThread();
-		}
-		task.run();
 	}
 
 	/** Sends a request to a URI of this member, and waits for the end of the response. */
@@ -106,12 +95,8 @@ final class MemberClient implements AutoCloseable {
 
 	@Override
 	public void close() {
-		// The HTTP client of Java 17 has no close method. It closes its connections when
-		// its thread is interrupted, or else when it is garbage collected
-		Thread thread = this.selector;
-		if (thread != null) {
-			thread.interrupt();
-		}
+		// Unlike close(), this does not wait for requests to a member that hangs
+		this.http.shutdownNow();
 	}
 
 	/** Finds the address of a host, and may block. */

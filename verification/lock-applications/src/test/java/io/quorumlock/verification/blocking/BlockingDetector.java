@@ -43,9 +43,6 @@ final class BlockingDetector {
 	static void install() {
 		BlockHound.builder()
 			.nonBlockingThreadPredicate((others) -> (thread) -> thread.getName().startsWith("lock-"))
-			// Until Java 17, and later
-			.markAsBlocking("java.net.InetAddress", "getAddressesFromNameService",
-					"(Ljava/lang/String;Ljava/net/InetAddress;)[Ljava/net/InetAddress;")
 			.markAsBlocking("java.net.InetAddress", "getAddressesFromNameService",
 					"(Ljava/lang/String;)[Ljava/net/InetAddress;")
 			.blockingMethodCallback((method) -> blocked())
@@ -74,7 +71,7 @@ final class BlockingDetector {
 	 */
 	static void logs() {
 		mayBlock();
-		long[] thread = { Thread.currentThread().getId() };
+		long[] thread = { Thread.currentThread().threadId() };
 		for (MonitorInfo monitor : ManagementFactory.getThreadMXBean().getThreadInfo(thread, true, false)[0]
 			.getLockedMonitors()) {
 			if (monitor.getClassName().startsWith("io.quorumlock.")) {

@@ -33,8 +33,6 @@ import io.quorumlock.testkit.RedisServer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
-import org.junit.jupiter.api.condition.JRE;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
@@ -188,12 +186,10 @@ class RealQuorumTests {
 	 */
 	@Test
 	@Tag("slow")
-	@EnabledForJreRange(min = JRE.JAVA_21)
 	void manyVirtualThreadsWaitForOneLock() throws Exception {
 		try (RedisQuorum quorum = RedisQuorum.shared(3)) {
 			Jobs jobs = start(quorum).getBean(Jobs.class);
-			ExecutorService threads = (ExecutorService) Executors.class.getMethod("newVirtualThreadPerTaskExecutor")
-				.invoke(null);
+			ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
 			List<Future<?>> calls = new ArrayList<>();
 			for (int i = 0; i < 30; i++) {
 				calls.add(threads.submit(() -> jobs.count("a")));

@@ -68,6 +68,7 @@ class FullHeapTests {
 	}
 
 	/**
+	 * Lets allocations fail in a part of the library.
 	 * @param where what the name of the allocating class must match
 	 * @param allocations about how many allocations of these classes the work takes
 	 */

@@ -123,7 +123,7 @@ public final class HangGuard extends AroundTestCode implements BeforeAllCallback
 		return Thread.getAllStackTraces()
 			.entrySet()
 			.stream()
-			.sorted(Comparator.comparingLong((each) -> each.getKey().getId()))
+			.sorted(Comparator.comparingLong((each) -> each.getKey().threadId()))
 			.map((each) -> "\n" + each.getKey().getName()
 					+ Arrays.stream(each.getValue())
 						.limit(25)

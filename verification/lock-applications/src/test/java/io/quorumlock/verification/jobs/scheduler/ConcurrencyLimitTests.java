@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.jdbc.core.JdbcTemplate;
-import org.springframework.scheduling.concurrent.SimpleAsyncTaskScheduler;
 import org.springframework.scheduling.support.CronTrigger;
 import org.springframework.scheduling.support.PeriodicTrigger;
 
@@ -59,11 +58,7 @@ class ConcurrencyLimitTests {
 	@Test
 	@Tag("slow")
 	void thousandJobsAllRunWithinTheLimit() {
-		boolean virtual = Runtime.version().feature() >= 21;
-		Instance instance = start(virtual ? Setup.VIRTUAL_THREADS : Setup.THREAD_PER_RUN, PROPERTY + "=8");
-		if (!virtual) {
-			instance.context().getBean(SimpleAsyncTaskScheduler.class).setConcurrencyLimit(8);
-		}
+		Instance instance = start(Setup.VIRTUAL_THREADS, PROPERTY + "=8");
 		PeriodicTrigger daily = new PeriodicTrigger(Duration.ofDays(1));
 		daily.setFixedRate(true);
 		Set<Integer> done = ConcurrentHashMap.newKeySet();

@@ -39,7 +39,7 @@ class DynamicJobContextTests {
 	private final Deployment deployment = new Deployment();
 
 	static List<Setup> setups() {
-		return List.of(Setup.BOOT, (Runtime.version().feature() >= 21) ? Setup.VIRTUAL_THREADS : Setup.THREAD_PER_RUN);
+		return List.of(Setup.BOOT, Setup.VIRTUAL_THREADS);
 	}
 
 	@AfterEach

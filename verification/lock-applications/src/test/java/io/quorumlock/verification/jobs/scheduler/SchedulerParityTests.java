@@ -3,7 +3,6 @@ package io.quorumlock.verification.jobs.scheduler;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import io.quorumlock.annotation.DistributedLock;
 import io.quorumlock.job.Jobs;
@@ -32,11 +31,8 @@ class SchedulerParityTests {
 
 	private static Deployment deployment;
 
-	/** Virtual threads join in on a JDK that has them. */
 	static List<Setup> setups() {
-		return Stream.of(Setup.values())
-			.filter((setup) -> setup != Setup.VIRTUAL_THREADS || Runtime.version().feature() >= 21)
-			.toList();
+		return List.of(Setup.values());
 	}
 
 	@BeforeAll

@@ -55,7 +55,7 @@ enum Setup {
 	/** A scheduler that starts a thread for each run. */
 	THREAD_PER_RUN("simple", true, null, true),
 
-	/** Spring Boot's scheduler for virtual threads, which needs Java 21. */
+	/** Spring Boot's scheduler for virtual threads. */
 	VIRTUAL_THREADS("scheduling", true, null, true);
 
 	private static final SecurityContext BATCH = new SecurityContextImpl(new TestingAuthenticationToken("batch", ""));
