@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.quorumlock.log.Loggers;
+import jakarta.persistence.EntityManager;
 import org.hibernate.CacheMode;
 import org.hibernate.HibernateException;
 import org.hibernate.Session;
@@ -113,12 +114,14 @@ final class EntityColumnReader {
 			List<Object> ids, boolean mayFail) throws SQLException {
 		boolean trial = !this.proven.contains(query.name());
 		Attempt attempt = (trial || mayFail) ? Attempt.begin(connection) : Attempt.withoutSavepoint(connection);
-		try (Session own = ((Session) callers).getSessionFactory()
+		// With the type Session, the class file would depend on the version of Hibernate
+		try (EntityManager manager = ((Session) callers).getSessionFactory()
 			.withOptions()
 			.connection(connection)
 			.autoJoinTransactions(false)
 			.tenantIdentifier(((Session) callers).getTenantIdentifierValue())
 			.openSession()) {
+			Session own = (Session) manager;
 			// The caller may not have committed what this session reads
 			own.setCacheMode(CacheMode.IGNORE);
 			query.filters().enableIn((SessionImplementor) own);
