@@ -135,9 +135,7 @@ class LockConnectionsTests {
 			}
 			connections.getConnection().abort(Runnable::run);
 			assertThat(new JdbcTemplate(pool.dataSource()).queryForObject("select 1", Integer.class)).isOne();
-			// At its first use, c3p0 asks every application to set this property
-			assertThat(warnings.lines()).filteredOn((line) -> !line.contains("byNameInstantiation.enforceWhitelist"))
-				.isEmpty();
+			assertThat(warnings.lines()).isEmpty();
 		}
 	}
 
