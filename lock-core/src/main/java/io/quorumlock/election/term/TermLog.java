@@ -46,7 +46,8 @@ record TermLog(String role, long term, String instanceId) {
 	void abandoned(int inFlight, Duration after) {
 		line(logger.atWarn()).log(
 				"Role '{}' in term {} still has {} tasks running after the drain timeout of {} ms, so they are "
-						+ "cancelled. Make the tasks shorter, or raise lock.leader.drain-timeout. The next leader "
+						+ "cancelled. If the lock store is unavailable, a job may only be waiting to save its run. "
+						+ "Otherwise, make the tasks shorter, or raise lock.leader.drain-timeout. The next leader "
 						+ "waits for one lease time, unless lock.leader.release-on-drain-timeout is set",
 				this.role, this.term, inFlight, after.toMillis());
 	}
