@@ -127,8 +127,10 @@ class FactoryServerCheckTests {
 				threads.add(new Thread(task));
 				threads.get(0).start();
 			};
+			// The factory itself connects when it starts
+			Object factory = proxy(jedis(new RedisStandaloneConfiguration(HOST, cache.port())));
 			cache.pause();
-			assertMoves(cache.port(), false, proxy(jedis(new RedisStandaloneConfiguration(HOST, cache.port()))));
+			assertMoves(cache.port(), false, factory);
 			assertThat(threads).singleElement().matches(Thread::isAlive);
 			cache.resume();
 			Await.until("the request has ended", () -> !threads.get(0).isAlive());

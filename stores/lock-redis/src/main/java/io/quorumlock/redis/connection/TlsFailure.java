@@ -33,7 +33,7 @@ final class TlsFailure {
 
 	private static String reason(SSLException failure) {
 		String message = String.valueOf(failure.getMessage()).toLowerCase(Locale.ROOT);
-		if (message.startsWith("illegal given domain name")) {
+		if (message.contains("illegal given domain name")) {
 			return "Java cannot verify a certificate for a host name with an underscore; "
 					+ "give the server another name, such as a network alias, and put that name into its certificate";
 		}
