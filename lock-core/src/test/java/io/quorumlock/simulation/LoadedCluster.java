@@ -30,6 +30,12 @@ final class LoadedCluster {
 
 	private static final int CAPACITY = 64;
 
+	/**
+	 * Every real store has room for several batches. If one batch took all the room, the
+	 * node would be idle for a round trip after each of them.
+	 */
+	private static final int MAX_BATCH = CAPACITY / 2;
+
 	/** By how much a call may overrun its deadline: one node timeout. */
 	private static final long GRACE_NANOS = 50_000_000;
 
@@ -86,6 +92,7 @@ final class LoadedCluster {
 			SimulatedConnection connection = new SimulatedConnection("node-" + own.size(), this.world, process, host,
 					weather);
 			connection.limit(CAPACITY);
+			connection.limitBatches(MAX_BATCH);
 			own.add(connection);
 		}
 		return variant.engine(own, QuorumSettings.defaults("sim", id, quorum()), process);

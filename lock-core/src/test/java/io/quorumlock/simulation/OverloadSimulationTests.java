@@ -77,7 +77,7 @@ class OverloadSimulationTests {
 	 */
 	@Test
 	void lostRenewalsDoNotHoldAReleaseBack() {
-		requireNoViolation(1799120090233L, List.of(Spell.LASTING_OVERLOAD, Spell.RETURNING_MINORITY));
+		requireNoViolation(57, List.of(Spell.LASTING_OVERLOAD, Spell.RETURNING_MINORITY));
 	}
 
 	/**
@@ -87,6 +87,12 @@ class OverloadSimulationTests {
 	@Test
 	void overloadedNodesServeTheSameCalls() {
 		playMixedSpells(1799214905139L);
+	}
+
+	/** In this history, a round trip takes as long as 16 operations. */
+	@Test
+	void distantNodeIsKeptBusy() {
+		playMixedSpells(1799420111128L);
 	}
 
 	private static void playMixedSpells(long seed) {

@@ -14,6 +14,7 @@ import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Mailbox;
 import io.quorumlock.node.Operation;
+import io.quorumlock.quorum.link.LinkSettings;
 
 /**
  * The connection of one client to one node. Messages are delayed in both directions, and
@@ -44,6 +45,8 @@ public class SimulatedConnection implements LeaseNode {
 	};
 
 	private int capacity = LeaseNode.super.capacity();
+
+	private int maxBatch = Integer.MAX_VALUE;
 
 	private Participation participation = Participation.SWITCHED_OFF;
 
@@ -118,6 +121,17 @@ public class SimulatedConnection implements LeaseNode {
 	@Override
 	public int capacity() {
 		return this.capacity;
+	}
+
+	/** Limits how many operations the engine sends in one batch. */
+	void limitBatches(int operations) {
+		this.maxBatch = operations;
+	}
+
+	/** Returns the settings of the link to this connection, with its limit on batches. */
+	public LinkSettings limit(LinkSettings usual) {
+		return new LinkSettings(usual.minTimeout(), usual.timeout(), usual.storeTimeout(),
+				Math.min(usual.maxBatch(), this.maxBatch), usual.breakerCalls(), usual.breakerWait());
 	}
 
 	/** Sets what this connection knows about the roll call, before it is used. */

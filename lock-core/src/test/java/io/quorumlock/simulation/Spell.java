@@ -292,7 +292,7 @@ public enum Spell {
 
 	private static void requireThroughput(long granted, Duration duration) {
 		long possible = duration.toSeconds() * LoadedCluster.CALLS_PER_SECOND;
-		if (granted < 0.8 * possible) {
+		if (granted < 0.9 * possible) {
 			throw new Violation("throughput", granted + " calls were served, but " + possible + " were possible");
 		}
 	}

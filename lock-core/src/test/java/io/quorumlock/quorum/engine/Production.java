@@ -20,6 +20,7 @@ import io.quorumlock.quorum.session.Sessions;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.sync.StateSync;
 import io.quorumlock.quorum.sync.SyncRules;
+import io.quorumlock.simulation.SimulatedConnection;
 import io.quorumlock.simulation.SimulatedProcess;
 import io.quorumlock.simulation.Variant;
 import io.quorumlock.time.Ticker;
@@ -38,7 +39,8 @@ public class Production implements Variant {
 
 			@Override
 			NodeLink createLink(LeaseNode node, LinkSettings links, Ticker ticker, Timers timers) {
-				return parts.links().create(node, links, ticker, timers);
+				LinkSettings limited = (node instanceof SimulatedConnection simulated) ? simulated.limit(links) : links;
+				return parts.links().create(node, limited, ticker, timers);
 			}
 
 			@Override
