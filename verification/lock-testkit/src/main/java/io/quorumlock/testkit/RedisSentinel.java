@@ -7,10 +7,16 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * A real Sentinel on a free port of the loopback interface, which fails over once it is
- * allowed to. It ends soon after this JVM at the latest.
+ * A real Sentinel on a free port of the loopback interface, which fails over only when it
+ * is told to. It ends soon after this JVM at the latest.
  */
 public final class RedisSentinel implements AutoCloseable {
+
+	/**
+	 * A Sentinel sees a promotion up to a second late. If it aborts the failover before
+	 * that, it keeps naming the former master.
+	 */
+	private static final int FAILOVER_TIMEOUT_MILLIS = 3_600_000;
 
 	private final int port = FreePorts.next();
 
@@ -23,9 +29,11 @@ public final class RedisSentinel implements AutoCloseable {
 	private RedisSentinel(String name, RedisServer master, int replicas) throws IOException {
 		this.name = name;
 		this.configuration = Files.createTempFile("sentinel", ".conf");
-		Files.write(this.configuration, List.of("port " + this.port, "bind 127.0.0.1",
-				"sentinel monitor " + name + " 127.0.0.1 " + master.port() + " 2",
-				"sentinel down-after-milliseconds " + name + " 500", "sentinel failover-timeout " + name + " 1000"));
+		Files.write(this.configuration,
+				List.of("port " + this.port, "bind 127.0.0.1",
+						"sentinel monitor " + name + " 127.0.0.1 " + master.port() + " 2",
+						"sentinel down-after-milliseconds " + name + " 500",
+						"sentinel failover-timeout " + name + " " + FAILOVER_TIMEOUT_MILLIS));
 		this.process = launch();
 		Await.until("the Sentinel knows the replicas",
 				() -> answer("SENTINEL REPLICAS " + name).equals("*" + replicas));
@@ -68,25 +76,39 @@ public final class RedisSentinel implements AutoCloseable {
 	}
 
 	/**
-	 * Lets it replace a master that is down. Until then it waits for a second Sentinel to
-	 * agree, so that a test decides what happens before the failover.
+	 * Waits until it watches a server as the master, so that no failover is under way.
 	 */
-	public void allowFailover() {
-		Await.until("the Sentinel decides alone",
-				() -> answer("SENTINEL SET " + this.name + " quorum 1").equals("+OK"));
+	public void awaitMaster(RedisServer master) {
+		Await.until("the Sentinel watches the master", this::describeMaster,
+				(seen) -> seen.contains(",address=127.0.0.1:" + master.port() + ","));
+	}
+
+	/**
+	 * Lets it replace a master that is down, and waits until the replica is promoted.
+	 * Without this call it waits for a second Sentinel to agree, so that a test decides
+	 * what happens before the failover.
+	 */
+	public void replaceDeadMasterBy(RedisServer replica) {
+		Await.until("the Sentinel misses the master", this::describeMaster, (seen) -> seen.contains(",status=sdown,"));
+		Await.until("the replica is promoted", () -> {
+			// It refuses this while it knows no good replica, and during a failover
+			answer("SENTINEL FAILOVER " + this.name);
+			return replica.reports("role", "master");
+		});
+	}
+
+	private String describeMaster() {
+		try {
+			return RedisServer.info(ServerProcesses.HOST, this.port).getOrDefault("master0", "");
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	/** Orders a failover while the master is running, as an operator does. */
 	public void failOver() {
 		Await.until("the Sentinel begins a failover", () -> answer("SENTINEL FAILOVER " + this.name).equals("+OK"));
-	}
-
-	/**
-	 * Makes it wait for a second Sentinel again, so that it replaces no further master.
-	 */
-	public void forbidFailover() {
-		Await.until("the Sentinel no longer decides alone",
-				() -> answer("SENTINEL SET " + this.name + " quorum 2").equals("+OK"));
 	}
 
 	/**

@@ -97,7 +97,24 @@ public final class RedisServer implements AutoCloseable {
 	 * @throws IOException if it cannot be reached
 	 */
 	public Map<String, String> info() throws IOException {
-		try (Socket socket = connect(this.host, this.port)) {
+		return info(this.host, this.port);
+	}
+
+	/**
+	 * Returns whether the {@code INFO} of the server has an entry, or {@code false} if
+	 * the server closes the connection, as it does when a Sentinel changes its role.
+	 */
+	public boolean reports(String key, String value) {
+		try {
+			return value.equals(info().get(key));
+		}
+		catch (IOException ex) {
+			return false;
+		}
+	}
+
+	static Map<String, String> info(String host, int port) throws IOException {
+		try (Socket socket = connect(host, port)) {
 			BufferedReader reader = new BufferedReader(
 					new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
 			socket.getOutputStream().write("INFO\r\nPING\r\n".getBytes(StandardCharsets.US_ASCII));

@@ -62,7 +62,7 @@ class SentinelTests {
 				// In this order: a holder that reaches the new master in time keeps its
 				// lease
 				Await.until("the lease is lost", () -> !lease.isHeld());
-				sentinel.allowFailover();
+				sentinel.replaceDeadMasterBy(replica);
 				AtomicLong token = new AtomicLong();
 				Await.until("the new master grants", () -> token.updateAndGet((none) -> tokenOf(locks)),
 						(seen) -> seen > 0);

@@ -139,7 +139,7 @@ class SentinelFailoverTests {
 
 	private RedisSentinel sentinel() {
 		RedisSentinel sentinel = open(RedisSentinel.watch("shop", this.primary, 2));
-		sentinel.execute("SENTINEL SET shop failover-timeout 3600000 down-after-milliseconds 3600000");
+		sentinel.execute("SENTINEL SET shop down-after-milliseconds 3600000");
 		return sentinel;
 	}
 

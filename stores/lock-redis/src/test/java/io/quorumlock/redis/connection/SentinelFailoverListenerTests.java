@@ -71,7 +71,7 @@ class SentinelFailoverListenerTests {
 
 	@BeforeEach
 	void prepare() {
-		this.sentinel.execute("SENTINEL SET shop failover-timeout 3600000 down-after-milliseconds 3600000");
+		this.sentinel.execute("SENTINEL SET shop down-after-milliseconds 3600000");
 		this.logger.setLevel(Level.DEBUG);
 	}
 

@@ -1,7 +1,5 @@
 package io.quorumlock.verification.histories;
 
-import java.io.IOException;
-
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.RedisSentinel;
 import io.quorumlock.testkit.RedisServer;
@@ -34,27 +32,16 @@ final class SentinelServers implements Servers {
 			return RedisServers.strike(fault, this.primary);
 		}
 		RedisServer former = this.primary;
-		Await.until("the replica is connected", () -> says(this.replica, "master_link_status", "up"));
+		Await.until("the replica is connected", () -> this.replica.reports("master_link_status", "up"));
+		this.sentinel.awaitMaster(former);
 		former.kill();
-		this.sentinel.allowFailover();
-		Await.until("the replica is promoted", () -> says(this.replica, "role", "master"));
+		this.sentinel.replaceDeadMasterBy(this.replica);
 		this.primary = this.replica;
 		this.replica = former;
-		this.sentinel.forbidFailover();
 		return () -> {
 			former.restart();
 			former.execute("REPLICAOF 127.0.0.1 " + this.primary.port());
 		};
-	}
-
-	private static boolean says(RedisServer server, String key, String value) {
-		try {
-			return value.equals(server.info().get(key));
-		}
-		catch (IOException ex) {
-			// The Sentinel closes all connections of a server whose role it changes
-			return false;
-		}
 	}
 
 	@Override
