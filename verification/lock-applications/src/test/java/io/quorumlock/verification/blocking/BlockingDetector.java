@@ -29,6 +29,8 @@ final class BlockingDetector {
 			java.lang.ClassLoader.loadClass | io.quorumlock.redis.script.LeaseScript.read
 			# The JDK reads its own settings and certificates once
 			| sun\\..*\\.<clinit> | sun.security.ssl.TrustStoreManager.getTrustedCerts
+			# Netty reads a setting of the kernel once, before its first connection
+			| io.netty.util.NetUtil.<clinit>
 			# The queues of executors, whose locks nobody holds while waiting for anything else
 			| java.util.concurrent.(Scheduled)?ThreadPoolExecutor(\\$DelayedWorkQueue)?.(offer|remove|addWorker)
 			| java.util.concurrent.(Array|Linked)BlockingQueue.offer

@@ -203,7 +203,7 @@ class EngineThreadTests {
 			.getCandidates()
 			.stream()
 			.filter((name) -> name.matches("(?!io.quorumlock).*\\.(" + without
-					+ "|mongodb|r2dbc|kafka|rabbitmq|amqp|jms|activemq|awspring|druid)\\..*"))
+					+ "|mongodb|r2dbc|kafka|rabbitmq|amqp|jms|activemq|awspring|druid|flyway|liquibase)\\..*"))
 			.collect(Collectors.joining(","));
 		this.shop = ChildJvm.of(WatchedShop.class)
 			.options(ChildJvm.QUICK)
