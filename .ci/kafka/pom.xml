@@ -9,16 +9,26 @@
 	<version>1</version>
 	<packaging>pom</packaging>
 
+	<properties>
+		<slf4j.version>2.0.20</slf4j.version>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>org.apache.kafka</groupId>
 			<artifactId>kafka_2.13</artifactId>
 			<version>${kafka.version}</version>
 		</dependency>
+		<!-- The tests wait for a line in the log, and the older API that Kafka brings would not find the logger -->
+		<dependency>
+			<groupId>org.slf4j</groupId>
+			<artifactId>slf4j-api</artifactId>
+			<version>${slf4j.version}</version>
+		</dependency>
 		<dependency>
 			<groupId>org.slf4j</groupId>
 			<artifactId>slf4j-simple</artifactId>
-			<version>2.0.20</version>
+			<version>${slf4j.version}</version>
 		</dependency>
 	</dependencies>
 
