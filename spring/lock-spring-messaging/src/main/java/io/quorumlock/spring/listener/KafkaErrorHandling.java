@@ -24,6 +24,8 @@ import org.springframework.kafka.listener.DeliveryAttemptAware;
 import org.springframework.kafka.listener.KafkaListenerErrorHandler;
 import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 import org.springframework.kafka.listener.ListenerExecutionFailedException;
+import org.springframework.kafka.listener.ManualAckListenerErrorHandler;
+import org.springframework.kafka.listener.adapter.InvocationResult;
 import org.springframework.kafka.support.Acknowledgment;
 import org.springframework.messaging.Message;
 import org.springframework.util.ReflectionUtils;
@@ -192,6 +194,13 @@ final class KafkaErrorHandling implements MethodInterceptor {
 	private record OfListener(@Nullable KafkaListenerErrorHandler own, KafkaErrorHandling errors,
 			Predicate<Acknowledgment> isOutOfOrder) implements KafkaListenerErrorHandler {
 
+		/**
+		 * A result that Spring neither sends nor acknowledges. From Spring for Apache
+		 * Kafka 4.2.1 on, {@code null} acknowledges the record of an asynchronous
+		 * listener, unless it comes from a {@link ManualAckListenerErrorHandler}.
+		 */
+		private static final InvocationResult UNACKNOWLEDGED = new InvocationResult(null, null, false);
+
 		@Override
 		public Object handleError(Message<?> message, ListenerExecutionFailedException exception) {
 			return handleError(message, exception, null, null);
@@ -207,13 +216,14 @@ final class KafkaErrorHandling implements MethodInterceptor {
 				if (roleIsGone || !control.container().isRunning()) {
 					// Do not throw, because the record would then be acknowledged, and a
 					// container that is stopping does not retry it
-					return null;
+					return UNACKNOWLEDGED;
 				}
 			}
 			if (roleIsGone || this.own == null) {
 				throw exception;
 			}
-			return this.own.handleError(message, exception, consumer, acknowledgment);
+			Object reply = this.own.handleError(message, exception, consumer, acknowledgment);
+			return (reply == null && this.own instanceof ManualAckListenerErrorHandler) ? UNACKNOWLEDGED : reply;
 		}
 
 	}

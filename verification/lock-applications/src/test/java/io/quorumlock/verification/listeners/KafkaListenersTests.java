@@ -48,6 +48,7 @@ import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.DefaultAfterRollbackProcessor;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.KafkaListenerErrorHandler;
+import org.springframework.kafka.listener.ManualAckListenerErrorHandler;
 import org.springframework.scheduling.TaskScheduler;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.util.Assert;
@@ -131,12 +132,12 @@ class KafkaListenersTests extends AbstractBrokerTests {
 
 	@Test
 	void errorHandlerOfTheListenerCannotGiveTheRecordUp() {
-		messageSurvivesTheLossOfTheRole(withErrorHandlerOfListener());
+		messageSurvivesTheLossOfTheRole(withErrorHandlerOf(Orders.class));
 	}
 
 	@Test
 	void errorHandlerOfTheListenerStillSeesOtherFailures() {
-		ordinaryFailureIsGivenUp(withErrorHandlerOfListener());
+		ordinaryFailureIsGivenUp(withErrorHandlerOf(Orders.class));
 	}
 
 	@Test
@@ -147,6 +148,34 @@ class KafkaListenersTests extends AbstractBrokerTests {
 	@Test
 	void recordOfAnAsynchronousListenerSurvivesTheLossOfTheRole() {
 		messageSurvivesTheLossOfTheRole(givingUp(application(Asynchronous.class), true));
+	}
+
+	@Test
+	void errorHandlerOfAnAsynchronousListenerCannotGiveTheRecordUp() {
+		messageSurvivesTheLossOfTheRole(withErrorHandlerOf(Asynchronous.class));
+	}
+
+	@Test
+	void errorHandlerThatAcknowledgesManuallyCanLeaveARecordToTheNextLeader() {
+		AtomicBoolean hasFailed = new AtomicBoolean();
+		ManualAckListenerErrorHandler handler = (message, exception, consumer, acknowledgment) -> {
+			hasFailed.set(true);
+			return null;
+		};
+		this.inbox.during = once("1", () -> {
+			throw new IllegalStateException("A passing failure");
+		});
+		lead();
+		application(Asynchronous.class).withPropertyValues("handler=manual")
+			.withBean("manual", KafkaListenerErrorHandler.class, () -> handler)
+			.run((context) -> {
+				send(context, "1");
+				Await.until("the record has failed", hasFailed::get);
+				this.election.led.clear();
+				Await.until("the containers have stopped", this.election.permits::isEmpty);
+				lead();
+				awaitHandled("1");
+			});
 	}
 
 	@Test
@@ -318,8 +347,8 @@ class KafkaListenersTests extends AbstractBrokerTests {
 		return application.withBean(CommonErrorHandler.class, () -> handler);
 	}
 
-	private ApplicationContextRunner withErrorHandlerOfListener() {
-		return application(Orders.class).withPropertyValues("handler=swallow")
+	private ApplicationContextRunner withErrorHandlerOf(Class<?> listener) {
+		return application(listener).withPropertyValues("handler=swallow")
 			.withBean("swallow", KafkaListenerErrorHandler.class, () -> (message, exception) -> {
 				this.inbox.givenUp.add((String) message.getPayload());
 				return null;
@@ -371,7 +400,7 @@ class KafkaListenersTests extends AbstractBrokerTests {
 		}
 
 		@LeaderOnly("orders")
-		@KafkaListener(topics = "${queue}", properties = "max.poll.records=1")
+		@KafkaListener(topics = "${queue}", properties = "max.poll.records=1", errorHandler = "${handler:}")
 		CompletableFuture<Void> on(String message) {
 			return CompletableFuture.runAsync(() -> this.inbox.handle(message));
 		}
