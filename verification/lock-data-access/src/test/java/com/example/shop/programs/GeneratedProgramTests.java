@@ -56,6 +56,13 @@ class GeneratedProgramTests {
 		check(Setting.CALLBACKS, Generator::quiet, PROGRAMS_OF_SETTING);
 	}
 
+	/** The program removes and merges an entity, whose new row then has no time. */
+	@Test
+	@Tag("slow")
+	void timeThatTheOwnInsertLeftOutCausesNoWarning() {
+		checkSeed(Setting.CALLBACKS, Generator::quiet, 1799428948058L);
+	}
+
 	@Test
 	@Tag("slow")
 	void entityWithCallbacksKeepsItsProtection() {

@@ -95,8 +95,7 @@ final class EntityUpdate {
 	}
 
 	private boolean concernsCallbacks(EntityAttribute attribute) {
-		return !this.loaded.isLocator(attribute)
-				&& !(this.loaded.isTime(attribute) && this.loaded.isComputed(attribute));
+		return !this.loaded.isLocator(attribute) && !this.loaded.isComputedTime(attribute);
 	}
 
 	private boolean isSetByCallback(EntityAttribute attribute) {

@@ -281,8 +281,16 @@ final class LoadedEntity {
 	}
 
 	boolean isTime(EntityAttribute attribute) {
-		Object stored = this.row.get(attribute);
-		return stored instanceof Temporal || stored instanceof Date || stored instanceof Calendar;
+		return isTimeValue(this.row.get(attribute));
+	}
+
+	/** The row lacks such a time if the session has inserted it without that column. */
+	boolean isComputedTime(EntityAttribute attribute) {
+		return isComputed(attribute) && (isTime(attribute) || isTimeValue(loaded(attribute)));
+	}
+
+	private static boolean isTimeValue(@Nullable Object value) {
+		return value instanceof Temporal || value instanceof Date || value instanceof Calendar;
 	}
 
 	/**
