@@ -1,6 +1,5 @@
 package io.quorumlock.integration;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -78,14 +77,7 @@ class RedisMarkerTests extends MarkerContract {
 
 	private static void follow(RedisServer replica, RedisServer master) {
 		replica.execute("REPLICAOF 127.0.0.1 " + master.port());
-		Await.until("the replica has the data", () -> {
-			try {
-				return "up".equals(replica.info().get("master_link_status"));
-			}
-			catch (IOException ex) {
-				return false;
-			}
-		});
+		Await.until("the replica has the data", () -> replica.reports("master_link_status", "up"));
 	}
 
 }
