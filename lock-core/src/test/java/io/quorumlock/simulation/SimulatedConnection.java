@@ -129,7 +129,7 @@ public class SimulatedConnection implements LeaseNode {
 	}
 
 	/** Returns the settings of the link to this connection, with its limit on batches. */
-	public LinkSettings limit(LinkSettings usual) {
+	public LinkSettings settings(LinkSettings usual) {
 		return new LinkSettings(usual.minTimeout(), usual.timeout(), usual.storeTimeout(),
 				Math.min(usual.maxBatch(), this.maxBatch), usual.breakerCalls(), usual.breakerWait());
 	}

@@ -39,8 +39,8 @@ public class Production implements Variant {
 
 			@Override
 			NodeLink createLink(LeaseNode node, LinkSettings links, Ticker ticker, Timers timers) {
-				LinkSettings limited = (node instanceof SimulatedConnection simulated) ? simulated.limit(links) : links;
-				return parts.links().create(node, limited, ticker, timers);
+				LinkSettings own = (node instanceof SimulatedConnection simulated) ? simulated.settings(links) : links;
+				return parts.links().create(node, own, ticker, timers);
 			}
 
 			@Override
