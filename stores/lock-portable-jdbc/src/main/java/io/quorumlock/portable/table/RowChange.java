@@ -25,11 +25,20 @@ record RowChange(String key, @Nullable Long former, @Nullable Row next) {
 	static RowChange of(Write write, Entropy entropy) {
 		String expected = write.expectedVersion();
 		String text = write.text();
+		return new RowChange(write.key(), (expected != null) ? Long.valueOf(expected) : null,
+				(text != null) ? Row.of(write.key(), randomVersion(entropy), text) : null);
+	}
+
+	private static long randomVersion(Entropy entropy) {
 		long random = Long.parseLong(entropy.id().substring(0, 15), 16);
 		// With 18 digits and an odd end, each version shows whether the column rounds it
-		long version = (LOWEST_VERSION + random % (9 * LOWEST_VERSION)) | 1;
-		return new RowChange(write.key(), (expected != null) ? Long.valueOf(expected) : null,
-				(text != null) ? Row.of(write.key(), version, text) : null);
+		return (LOWEST_VERSION + random % (9 * LOWEST_VERSION)) | 1;
+	}
+
+	/** Returns the same change with another version for the new row. */
+	RowChange withNewVersion(Entropy entropy) {
+		return (this.next != null) ? new RowChange(this.key, this.former,
+				new Row(this.key, randomVersion(entropy), this.next.head(), this.next.tail())) : this;
 	}
 
 	boolean isInsert() {

@@ -170,9 +170,15 @@ final class RowWriter {
 		for (RowChange change : changes) {
 			Row row = rows.get(change.key());
 			Long present = (row != null) ? row.version() : null;
-			if (String.valueOf(present).equals(change.nextVersion())
-					|| (Objects.equals(present, change.former()) && send(session, change, sqlOf(change)))) {
+			if (String.valueOf(present).equals(change.nextVersion())) {
 				made.add(change);
+			}
+			else if (Objects.equals(present, change.former())) {
+				// An insert may have been made and deleted, and no version may come back
+				RowChange repeated = change.withNewVersion(this.entropy);
+				if (send(session, repeated, sqlOf(repeated))) {
+					made.add(repeated);
+				}
 			}
 		}
 		return made;

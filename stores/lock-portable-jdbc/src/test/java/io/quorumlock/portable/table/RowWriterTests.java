@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 
 import io.quorumlock.store.LockStore;
@@ -110,6 +111,29 @@ class RowWriterTests {
 			.containsEntry("a", new Stored(versions.get("a"), "ours"))
 			.containsEntry("c", new Stored(versions.get("c"), "ours"))
 			.hasEntrySatisfying("b", (stored) -> assertThat(stored.text()).isEqualTo("theirs"));
+	}
+
+	/** Derby keeps the other rows of a failed batch, so a rival can find them. */
+	@Test
+	void insertThatIsRepeatedAfterARivalHasDeletedItsRowGetsANewVersion() throws Exception {
+		use(PortableEngine.DERBY);
+		AtomicReference<String> deleted = new AtomicReference<>();
+		this.driver.interceptor = (sql, method, call) -> {
+			if (!method.equals("executeBatch")) {
+				return call.call();
+			}
+			this.rival.compareAndSet("b", null, "theirs");
+			try {
+				return call.call();
+			}
+			finally {
+				deleted.set(this.rival.read(List.of("a")).records().get("a").version());
+				assertThat(this.rival.compareAndDelete("a", deleted.get())).isTrue();
+			}
+		};
+		Map<String, String> versions = this.store.writeAll(creations("a", "b", "c"));
+		assertThat(this.rival.compareAndSet("a", deleted.get(), "outdated")).isEmpty();
+		assertThat(this.rival.read(List.of("a")).records()).containsEntry("a", new Stored(versions.get("a"), "ours"));
 	}
 
 	@Test
