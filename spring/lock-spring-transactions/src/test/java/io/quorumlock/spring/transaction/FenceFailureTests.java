@@ -24,8 +24,11 @@ import io.quorumlock.spring.transaction.FailingPool.Fault;
 import io.quorumlock.testkit.Cases;
 import io.quorumlock.testkit.PostgresDatabase;
 import io.quorumlock.time.Ticker;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestFactory;
 
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
@@ -57,6 +60,8 @@ class FenceFailureTests {
 
 	private final List<String> violations = new ArrayList<>();
 
+	private final List<AutoCloseable> opened = new ArrayList<>();
+
 	/** A connection of the administrator, which sees only what is committed. */
 	private JdbcTemplate observer;
 
@@ -73,29 +78,32 @@ class FenceFailureTests {
 
 	private int turn;
 
-	@Test
-	void failedCallLeavesNothingBehindOnH2() throws SQLException {
-		try (Connection admin = DriverManager.getConnection(H2); Connection first = DriverManager.getConnection(H2)) {
-			createBookings(admin);
-			this.observer.execute("create user guest password 'p1anted'");
-			try (Connection second = DriverManager.getConnection(H2, "guest", "p1anted")) {
-				failOnEachPath(first, second);
-			}
+	@AfterEach
+	void close() throws Exception {
+		for (AutoCloseable resource : this.opened.reversed()) {
+			resource.close();
 		}
 	}
 
-	@Test
-	void failedCallLeavesNothingBehindOnPostgres() throws SQLException {
-		try (PostgresDatabase database = PostgresDatabase.create();
-				Connection admin = database.dataSource().getConnection();
-				Connection first = database.dataSource().getConnection();
-				Connection second = database.dataSource().getConnection()) {
-			createBookings(admin);
-			String user = "guest_of_" + database.name();
-			this.observer.execute("revoke create on schema public from public; create role " + user);
-			jdbc(second).execute("set session authorization " + user);
-			failOnEachPath(first, second);
-		}
+	@TestFactory
+	List<DynamicTest> failedCallLeavesNothingBehindOnH2() throws SQLException {
+		createBookings(closeLater(DriverManager.getConnection(H2)));
+		this.observer.execute("create user guest password 'p1anted'");
+		this.owner = closeLater(DriverManager.getConnection(H2));
+		this.guest = closeLater(DriverManager.getConnection(H2, "guest", "p1anted"));
+		return testOfEachPath();
+	}
+
+	@TestFactory
+	List<DynamicTest> failedCallLeavesNothingBehindOnPostgres() throws SQLException {
+		PostgresDatabase database = closeLater(PostgresDatabase.create());
+		createBookings(closeLater(database.dataSource().getConnection()));
+		String user = "guest_of_" + database.name();
+		this.observer.execute("revoke create on schema public from public; create role " + user);
+		this.owner = closeLater(database.dataSource().getConnection());
+		this.guest = closeLater(database.dataSource().getConnection());
+		jdbc(this.guest).execute("set session authorization " + user);
+		return testOfEachPath();
 	}
 
 	@Test
@@ -124,18 +132,31 @@ class FenceFailureTests {
 		this.observer.execute("grant insert on booking to public");
 	}
 
-	private void failOnEachPath(Connection ofOwner, Connection ofGuest) throws SQLException {
-		this.owner = ofOwner;
-		this.guest = ofGuest;
+	private <T extends AutoCloseable> T closeLater(T resource) {
+		this.opened.add(resource);
+		return resource;
+	}
+
+	/** On a busy machine, all paths together would exceed the time limit of one test. */
+	private List<DynamicTest> testOfEachPath() {
+		List<DynamicTest> tests = new ArrayList<>();
 		for (Start start : Start.values()) {
 			for (Use use : Use.values()) {
 				if (use.isTestedAfter(start)) {
-					failEachCall(new Path(start, use, true));
-					failEachCall(new Path(start, use, false));
+					tests.add(testOf(new Path(start, use, true)));
+					tests.add(testOf(new Path(start, use, false)));
 				}
 			}
 		}
-		assertThat(this.violations).isEmpty();
+		return tests;
+	}
+
+	private DynamicTest testOf(Path path) {
+		return DynamicTest.dynamicTest(path.toString(), () -> {
+			this.violations.clear();
+			failEachCall(path);
+			assertThat(this.violations).isEmpty();
+		});
 	}
 
 	private void failEachCall(Path path) throws SQLException {
