@@ -45,6 +45,8 @@ final class RowReader {
 
 	private volatile boolean isDerby;
 
+	private volatile String tail = "tail";
+
 	RowReader(String table) {
 		this.table = table;
 	}
@@ -60,7 +62,10 @@ final class RowReader {
 
 	/** Finds out how to read a page and a long row from this database. */
 	void chooseQueries(SqlSession session) throws SQLException {
-		this.isDerby = session.product().contains("Derby");
+		String product = session.product();
+		this.isDerby = product.contains("Derby");
+		// HSQLDB's driver fetches a large object after the query, when it may be deleted
+		this.tail = product.startsWith("HSQL") ? "cast(tail as longvarchar)" : "tail";
 		try {
 			page(session, LOWEST, LOWEST);
 		}
@@ -160,7 +165,8 @@ final class RowReader {
 				return rows;
 			}
 		}
-		return session.query("select " + Row.COLUMNS + ", tail from " + this.table + " where record_key = ?",
+		return session.query(
+				"select " + Row.COLUMNS + ", " + this.tail + " from " + this.table + " where record_key = ?",
 				List.of(Row.bytes(key)), 2, Row::withTail);
 	}
 

@@ -1,7 +1,10 @@
 package io.quorumlock.portable.table;
 
 import java.lang.reflect.Proxy;
+import java.sql.Connection;
 import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -18,22 +21,40 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Long records on Derby, whose reads take locks. */
+/** Long records that a rival replaces while they are read. */
 @Tag("gate")
-class DerbyTailsTests {
+class TailsTests {
 
-	/** The rival would wait for the lock of a reader that has stopped in its result. */
+	/** On Derby, the rival would wait for a reader that has stopped in its result. */
 	@ParameterizedTest
 	@ValueSource(ints = { 10, 5000, 15_000 })
 	void readerThatStopsInTheMiddleBlocksNobody(int length) throws Exception {
-		try (PortableDatabase database = PortableEngine.DERBY.create();
-				LockStore rival = Stores.opened(Stores.own(database, Stores.settings(database)))) {
+		try (PortableDatabase database = PortableEngine.DERBY.create()) {
+			readWhileReplaced(database, length, () -> {
+			});
+		}
+	}
+
+	/** At a checkpoint, HSQLDB deletes the large objects that no row has any more. */
+	@ParameterizedTest
+	@ValueSource(ints = { 5000, 1_000_000 })
+	void readerThatStopsInTheMiddleKeepsItsText(int length) throws Exception {
+		try (PortableDatabase database = PortableEngine.HSQLDB.create();
+				Connection admin = database.connect();
+				Statement statement = admin.createStatement()) {
+			readWhileReplaced(database, length, () -> statement.execute("checkpoint"));
+		}
+	}
+
+	private static void readWhileReplaced(PortableDatabase database, int length, Action afterWrite) throws Exception {
+		try (LockStore rival = Stores.opened(Stores.own(database, Stores.settings(database)))) {
 			WatchedDriver driver = new WatchedDriver(database.dataSource());
 			Map<String, String> texts = new ConcurrentHashMap<>();
 			AtomicReference<String> version = new AtomicReference<>();
 			Callable<Object> rewrite = () -> {
 				String text = (texts.size() + " ").repeat(length).substring(0, length);
 				version.set(rival.compareAndSet("job", version.get(), text).orElseThrow());
+				afterWrite.run();
 				return texts.put(version.get(), text);
 			};
 			rewrite.call();
@@ -51,14 +72,20 @@ class DerbyTailsTests {
 	}
 
 	private static ResultSet stoppingAtEachRow(ResultSet result, Callable<Object> meanwhile) {
-		return (ResultSet) Proxy.newProxyInstance(DerbyTailsTests.class.getClassLoader(),
-				new Class<?>[] { ResultSet.class }, (proxy, method, arguments) -> {
+		return (ResultSet) Proxy.newProxyInstance(TailsTests.class.getClassLoader(), new Class<?>[] { ResultSet.class },
+				(proxy, method, arguments) -> {
 					Object value = method.invoke(result, arguments);
 					if (method.getName().equals("next") && value.equals(true)) {
 						meanwhile.call();
 					}
 					return value;
 				});
+	}
+
+	private interface Action {
+
+		void run() throws SQLException;
+
 	}
 
 }
