@@ -20,8 +20,8 @@ final class FailingPool extends AbstractDataSource {
 
 	private static final StackWalker STACK = StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE);
 
-	/** Two frames of this class, the method that makes a call, and its caller. */
-	private static final int SITE_DEPTH = 4;
+	/** Three frames of this class, the method that makes a call, and its caller. */
+	private static final int SITE_DEPTH = 5;
 
 	private final List<Call> calls = new ArrayList<>();
 
@@ -93,10 +93,31 @@ final class FailingPool extends AbstractDataSource {
 	}
 
 	/** Records a call if the fence makes it, and returns whether it is to fail. */
-	private boolean recordCall(String call) {
+	private boolean recordCall(String method) {
 		if (!this.isRecording) {
 			return false;
 		}
+		Call made = bindsFurtherParameter(method) ? this.calls.getLast() : locate(method);
+		if (made == null) {
+			return false;
+		}
+		this.calls.add(made);
+		this.isRecording = this.calls.size() - 1 != this.failing;
+		return !this.isRecording;
+	}
+
+	/**
+	 * Recognizes a loop that binds parameters. The cleanup binds 1,000 of them and is
+	 * repeated for each, so a look at the stack for each of them would take minutes.
+	 */
+	private boolean bindsFurtherParameter(String method) {
+		int count = this.calls.size();
+		return method.startsWith("PreparedStatement.set") && count >= 2 && this.calls.getLast().method().equals(method)
+				&& this.calls.getLast().equals(this.calls.get(count - 2));
+	}
+
+	/** Returns the call with its site, or {@code null} unless the fence makes it. */
+	private static Call locate(String method) {
 		List<StackFrame> stack = STACK
 			.walk((frames) -> frames.takeWhile((frame) -> frame.getDeclaringClass() != FenceFailureTests.class)
 				.filter((frame) -> frame.getDeclaringClass().getPackageName().startsWith("io.quorumlock"))
@@ -104,15 +125,13 @@ final class FailingPool extends AbstractDataSource {
 		if (stack.stream()
 			.noneMatch((frame) -> frame.getDeclaringClass() == TransactionFence.class
 					|| frame.getDeclaringClass() == DataSourceCleanup.class)) {
-			return false;
+			return null;
 		}
-		this.calls.add(new Call(call,
+		return new Call(method,
 				stack.stream()
 					.limit(SITE_DEPTH)
 					.map((frame) -> frame.getClassName() + frame.getByteCodeIndex())
-					.toList()));
-		this.isRecording = this.calls.size() - 1 != this.failing;
-		return !this.isRecording;
+					.toList());
 	}
 
 	private Object invoke(Object target, Method method, Object[] values) throws Throwable {
