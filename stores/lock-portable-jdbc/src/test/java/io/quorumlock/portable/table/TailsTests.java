@@ -3,7 +3,6 @@ package io.quorumlock.portable.table;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
-import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
@@ -30,8 +29,7 @@ class TailsTests {
 	@ValueSource(ints = { 10, 5000, 15_000 })
 	void readerThatStopsInTheMiddleBlocksNobody(int length) throws Exception {
 		try (PortableDatabase database = PortableEngine.DERBY.create()) {
-			readWhileReplaced(database, length, () -> {
-			});
+			readWhileReplaced(database, length, () -> null);
 		}
 	}
 
@@ -46,7 +44,8 @@ class TailsTests {
 		}
 	}
 
-	private static void readWhileReplaced(PortableDatabase database, int length, Action afterWrite) throws Exception {
+	private static void readWhileReplaced(PortableDatabase database, int length, Callable<Object> afterWrite)
+			throws Exception {
 		try (LockStore rival = Stores.opened(Stores.own(database, Stores.settings(database)))) {
 			WatchedDriver driver = new WatchedDriver(database.dataSource());
 			Map<String, String> texts = new ConcurrentHashMap<>();
@@ -54,7 +53,7 @@ class TailsTests {
 			Callable<Object> rewrite = () -> {
 				String text = (texts.size() + " ").repeat(length).substring(0, length);
 				version.set(rival.compareAndSet("job", version.get(), text).orElseThrow());
-				afterWrite.run();
+				afterWrite.call();
 				return texts.put(version.get(), text);
 			};
 			rewrite.call();
@@ -80,12 +79,6 @@ class TailsTests {
 					}
 					return value;
 				});
-	}
-
-	private interface Action {
-
-		void run() throws SQLException;
-
 	}
 
 }
