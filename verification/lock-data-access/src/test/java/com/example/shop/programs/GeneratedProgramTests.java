@@ -81,6 +81,13 @@ class GeneratedProgramTests {
 		check(Setting.JSONB, Generator::race, PROGRAMS_OF_SETTING);
 	}
 
+	/** The program changes a new entity between the other holder and the lock. */
+	@Test
+	@Tag("slow")
+	void entityWithJsonKeepsItsProtectionBesideANewOne() {
+		checkSeed(Setting.JSONB, Generator::race, 1799456996470L);
+	}
+
 	@Test
 	@Tag("slow")
 	void listenerMaySetTheSearchPath() {

@@ -119,9 +119,16 @@ final class Generator {
 		List<Step> others = some(2,
 				() -> this.choose.oneIn(6) ? Lifecycle.remove(this.choose.slot().owner()) : changes.any());
 		others.add(changes.any());
+		boolean changesBeforeLock = this.site.setting() != Setting.SHARED && this.choose.oneIn(3);
+		Variable owner = this.choose.focus().owner();
+		if (changesBeforeLock && owner.isNew() && ALWAYS_DIRTY.contains(this.choose.topic())) {
+			// Saving it later would flush the outdated entities without a lock
+			steps.add(Step.of("save " + owner, (run) -> run.with(owner, (entity) -> {
+			})).asEssential());
+		}
 		steps.add(Step.block(Program.OTHER_HOLDER, Run::executeElsewhere, others).asEssential());
-		if (this.site.setting() != Setting.SHARED && this.choose.oneIn(3)) {
-			steps.addAll(changeBeforeLock(inTransaction, others));
+		if (changesBeforeLock) {
+			steps.addAll(changeBeforeLock(owner, inTransaction, others));
 		}
 		List<Step> work = some(2, () -> Reads.value(this.choose.slot(), false));
 		work.add(Reads.value(this.choose.focus(), false));
@@ -153,8 +160,7 @@ final class Generator {
 	 * Returns a change of an attribute that the other holder has left alone. Only with
 	 * {@code @DynamicUpdate} may it be flushed without undoing the other holder's work.
 	 */
-	private List<Step> changeBeforeLock(boolean inTransaction, List<Step> others) {
-		Variable owner = this.choose.focus().owner();
+	private List<Step> changeBeforeLock(Variable owner, boolean inTransaction, List<Step> others) {
 		List<Slot> slots = Attribute.of(owner.type())
 			.stream()
 			.filter((attribute) -> !attribute.type().isPrimitive())
