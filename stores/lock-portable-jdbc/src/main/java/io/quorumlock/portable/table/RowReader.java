@@ -19,9 +19,6 @@ final class RowReader {
 
 	private static final int KEYS_PER_QUERY = 64;
 
-	/** The longest tail that fits into the 32 KiB that Derby sends at once. */
-	private static final int DERBY_TEXT = 28_000;
-
 	/** The characters after which a page takes no further record. */
 	private static final int PAGE_LENGTH = 1_000_000;
 
@@ -43,9 +40,7 @@ final class RowReader {
 
 	private volatile String firstRows = FIRST_ROWS;
 
-	private volatile boolean isDerby;
-
-	private volatile String tail = "tail";
+	private volatile TailQuery tailQuery = TailQuery.PLAIN;
 
 	RowReader(String table) {
 		this.table = table;
@@ -62,10 +57,7 @@ final class RowReader {
 
 	/** Finds out how to read a page and a long row from this database. */
 	void chooseQueries(SqlSession session) throws SQLException {
-		String product = session.product();
-		this.isDerby = product.contains("Derby");
-		// HSQLDB's driver fetches a large object after the query, when it may be deleted
-		this.tail = product.startsWith("HSQL") ? "cast(tail as longvarchar)" : "tail";
+		this.tailQuery = TailQuery.of(session.product());
 		try {
 			page(session, LOWEST, LOWEST);
 		}
@@ -154,20 +146,7 @@ final class RowReader {
 	}
 
 	private List<Row> whole(SqlSession session, String key) throws SQLException {
-		if (this.isDerby) {
-			// The row would stay locked while the driver fetches a large object in
-			// further round trips
-			List<Row> rows = session.query(
-					"select " + Row.COLUMNS + ", cast(tail as varchar(" + DERBY_TEXT + ")) from " + this.table
-							+ " where record_key = ? and length(tail) <= " + DERBY_TEXT,
-					List.of(Row.bytes(key)), 2, Row::withTail);
-			if (!rows.isEmpty()) {
-				return rows;
-			}
-		}
-		return session.query(
-				"select " + Row.COLUMNS + ", " + this.tail + " from " + this.table + " where record_key = ?",
-				List.of(Row.bytes(key)), 2, Row::withTail);
+		return this.tailQuery.run(session, this.table, key);
 	}
 
 }

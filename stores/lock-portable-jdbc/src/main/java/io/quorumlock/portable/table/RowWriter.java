@@ -174,7 +174,8 @@ final class RowWriter {
 				made.add(change);
 			}
 			else if (Objects.equals(present, change.former())) {
-				// An insert may have been made and deleted, and no version may come back
+				// The insert may have been made and deleted since, and a key must never
+				// have the same version twice
 				RowChange repeated = change.withNewVersion(this.entropy);
 				if (send(session, repeated, sqlOf(repeated))) {
 					made.add(repeated);

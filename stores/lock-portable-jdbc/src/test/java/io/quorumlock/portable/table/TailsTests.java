@@ -1,6 +1,5 @@
 package io.quorumlock.portable.table;
 
-import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.Statement;
@@ -60,7 +59,7 @@ class TailsTests {
 			try (LockStore store = Stores.opened(Stores.keeping(driver.dataSource(), Stores.settings(database)))) {
 				driver.interceptor = (sql, method, call) -> {
 					ResultSet result = (ResultSet) call.call();
-					return (texts.size() < 5) ? stoppingAtEachRow(result, rewrite) : result;
+					return (texts.size() < 5) ? WatchedDriver.stoppingAtEachRow(result, rewrite) : result;
 				};
 				Stored read = store.read(List.of("job")).records().get("job");
 				assertThat(texts).hasSizeGreaterThan(1);
@@ -68,17 +67,6 @@ class TailsTests {
 					.isTrue();
 			}
 		}
-	}
-
-	private static ResultSet stoppingAtEachRow(ResultSet result, Callable<Object> meanwhile) {
-		return (ResultSet) Proxy.newProxyInstance(TailsTests.class.getClassLoader(), new Class<?>[] { ResultSet.class },
-				(proxy, method, arguments) -> {
-					Object value = method.invoke(result, arguments);
-					if (method.getName().equals("next") && value.equals(true)) {
-						meanwhile.call();
-					}
-					return value;
-				});
 	}
 
 }

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -83,6 +84,17 @@ final class WatchedDriver {
 				this.failures.add(ex.getSQLState());
 				throw ex;
 			}
+		});
+	}
+
+	/** Returns a result that does some other work before the values of a row are read. */
+	static ResultSet stoppingAtEachRow(ResultSet result, Callable<Object> meanwhile) {
+		return proxy(ResultSet.class, (proxy, method, arguments) -> {
+			Object value = invoke(result, method, arguments);
+			if (method.getName().equals("next") && value.equals(true)) {
+				meanwhile.call();
+			}
+			return value;
 		});
 	}
 
