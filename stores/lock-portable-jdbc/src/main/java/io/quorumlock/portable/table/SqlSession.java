@@ -158,6 +158,21 @@ final class SqlSession {
 		});
 	}
 
+	/** Runs queries in one transaction at {@code REPEATABLE READ}. */
+	<T> T inSnapshot(Step<SqlSession, T> queries) throws SQLException {
+		// With useFirebirdAutocommit, only a change of this mode begins a new transaction
+		this.connection.setAutoCommit(false);
+		try {
+			this.connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+			return queries.apply(this);
+		}
+		finally {
+			this.connection.commit();
+			this.connection.setTransactionIsolation(ISOLATION);
+			this.connection.setAutoCommit(true);
+		}
+	}
+
 	private <T> T run(String sql, List<?> parameters, Step<PreparedStatement, T> step) throws SQLException {
 		for (int tries = 1;; tries++) {
 			PreparedStatement statement = statement(sql);

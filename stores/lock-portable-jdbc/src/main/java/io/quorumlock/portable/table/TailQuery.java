@@ -9,7 +9,7 @@ import java.util.List;
  */
 enum TailQuery {
 
-	PLAIN, DERBY, HSQLDB;
+	PLAIN, DERBY, HSQLDB, FIREBIRD;
 
 	/** The longest tail that fits into the 32 KiB that Derby sends at once. */
 	private static final int DERBY_TEXT = 28_000;
@@ -17,6 +17,9 @@ enum TailQuery {
 	static TailQuery of(String product) {
 		if (product.contains("Derby")) {
 			return DERBY;
+		}
+		if (product.startsWith("Firebird")) {
+			return FIREBIRD;
 		}
 		return product.startsWith("HSQL") ? HSQLDB : PLAIN;
 	}
@@ -33,6 +36,9 @@ enum TailQuery {
 			}
 			// A checkpoint deletes the large object of a row that has been replaced
 			case HSQLDB -> query(session, table, key, "cast(tail as longvarchar)", "");
+			// Without a snapshot, the large object of a replaced row can be freed, and
+			// its number can lead to the tail of another row
+			case FIREBIRD -> session.inSnapshot((snapshot) -> PLAIN.run(snapshot, table, key));
 		};
 	}
 
