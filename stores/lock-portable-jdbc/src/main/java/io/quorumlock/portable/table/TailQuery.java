@@ -14,6 +14,9 @@ enum TailQuery {
 	/** The longest tail that fits into the 32 KiB that Derby sends at once. */
 	private static final int DERBY_TEXT = 28_000;
 
+	/** The length of HSQLDB's longvarchar, which a setting turns into a large object. */
+	private static final int HSQLDB_TEXT = 16 * 1024 * 1024;
+
 	static TailQuery of(String product) {
 		if (product.contains("Derby")) {
 			return DERBY;
@@ -35,7 +38,7 @@ enum TailQuery {
 				yield rows.isEmpty() ? PLAIN.run(session, table, key) : rows;
 			}
 			// A checkpoint deletes the large object of a row that has been replaced
-			case HSQLDB -> query(session, table, key, "cast(tail as longvarchar)", "");
+			case HSQLDB -> query(session, table, key, "cast(tail as varchar(" + HSQLDB_TEXT + "))", "");
 			// Without a snapshot, the large object of a replaced row can be freed, and
 			// its number can lead to the tail of another row
 			case FIREBIRD -> session.inSnapshot((snapshot) -> PLAIN.run(snapshot, table, key));

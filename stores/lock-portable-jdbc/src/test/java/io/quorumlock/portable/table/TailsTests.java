@@ -15,6 +15,7 @@ import io.quorumlock.testkit.PortableDatabase;
 import io.quorumlock.testkit.PortableEngine;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,12 +35,18 @@ class TailsTests {
 
 	/** At a checkpoint, HSQLDB deletes the large objects that no row has any more. */
 	@ParameterizedTest
-	@ValueSource(ints = { 5000, 1_000_000 })
-	void readerThatStopsInTheMiddleKeepsItsText(int length) throws Exception {
+	@CsvSource({ "5000, false", "1000000, false", "5000, true" })
+	void readerThatStopsInTheMiddleKeepsItsText(int length, boolean longvarIsLob) throws Exception {
 		try (PortableDatabase database = PortableEngine.HSQLDB.create();
 				Connection admin = database.connect();
 				Statement statement = admin.createStatement()) {
-			readWhileReplaced(database, length, () -> statement.execute("checkpoint"));
+			statement.execute("set database sql longvar is lob " + longvarIsLob);
+			try {
+				readWhileReplaced(database, length, () -> statement.execute("checkpoint"));
+			}
+			finally {
+				statement.execute("set database sql longvar is lob false");
+			}
 		}
 	}
 
