@@ -71,8 +71,18 @@ final class SqlSession {
 		}
 		int isolation = (usualIsolation != null) ? usualIsolation : this.connection.getTransactionIsolation();
 		if (isolation != ISOLATION && this.connection.getMetaData().supportsTransactionIsolationLevel(ISOLATION)) {
-			this.connection.setTransactionIsolation(ISOLATION);
 			this.formerIsolation = isolation;
+			isolate(ISOLATION);
+		}
+	}
+
+	private void isolate(int level) throws SQLException {
+		this.connection.setTransactionIsolation(level);
+		if (product().startsWith("Firebird")) {
+			// With useFirebirdAutocommit, a transaction keeps its level and its snapshot
+			// until this mode changes
+			this.connection.setAutoCommit(false);
+			this.connection.setAutoCommit(true);
 		}
 	}
 
@@ -160,17 +170,25 @@ final class SqlSession {
 
 	/** Runs queries in one transaction at {@code REPEATABLE READ}. */
 	<T> T inSnapshot(Step<SqlSession, T> queries) throws SQLException {
-		// With useFirebirdAutocommit, only a change of this mode begins a new transaction
-		this.connection.setAutoCommit(false);
+		T result;
 		try {
+			this.connection.setAutoCommit(false);
 			this.connection.setTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
-			return queries.apply(this);
+			result = queries.apply(this);
 		}
-		finally {
-			this.connection.commit();
-			this.connection.setTransactionIsolation(ISOLATION);
-			this.connection.setAutoCommit(true);
+		catch (SQLException | RuntimeException ex) {
+			// Only the first failure tells whether the connection is lost
+			quietly(this::endSnapshot);
+			throw ex;
 		}
+		endSnapshot();
+		return result;
+	}
+
+	private void endSnapshot() throws SQLException {
+		this.connection.commit();
+		this.connection.setTransactionIsolation(ISOLATION);
+		this.connection.setAutoCommit(true);
 	}
 
 	private <T> T run(String sql, List<?> parameters, Step<PreparedStatement, T> step) throws SQLException {
@@ -219,7 +237,7 @@ final class SqlSession {
 		if (!this.mayKeep) {
 			this.statements.values().forEach((statement) -> quietly(statement::close));
 			if (this.formerIsolation != ISOLATION) {
-				quietly(() -> this.connection.setTransactionIsolation(this.formerIsolation));
+				quietly(() -> isolate(this.formerIsolation));
 			}
 			if (!this.hadAutoCommit) {
 				quietly(() -> this.connection.setAutoCommit(false));
