@@ -38,10 +38,10 @@ class FirebirdPoolTests {
 				LockStore rival = Stores.opened(Stores.own(database, Stores.settings(database)));
 				HikariDataSource pool = pool(database, database.url());
 				LockStore store = Stores.opened(PortableJdbcStores.of(pool, Stores.settings(database)))) {
-			rival.compareAndSet("job", null, "x".repeat(length)).orElseThrow();
+			assertThat(rival.compareAndSet("job", null, "x".repeat(length))).isPresent();
 			store.read(List.of("job"));
 			assertThat(isolationOfNextQuery(pool)).isEqualTo(SNAPSHOT);
-			rival.compareAndSet("later", null, "short").orElseThrow();
+			assertThat(rival.compareAndSet("later", null, "short")).isPresent();
 			assertThat(store.read(List.of("later")).records()).containsKey("later");
 		}
 	}
@@ -54,7 +54,7 @@ class FirebirdPoolTests {
 			WatchedDriver driver = new WatchedDriver(pool);
 			try (LockStore store = Stores
 				.opened(PortableJdbcStores.of(driver.dataSource(), Stores.settings(database)))) {
-				store.compareAndSet("job", null, "x".repeat(5000)).orElseThrow();
+				assertThat(store.compareAndSet("job", null, "x".repeat(5000))).isPresent();
 				driver.interceptor = (sql, method, call) -> {
 					if (sql.contains("tail")) {
 						proxy.reset();

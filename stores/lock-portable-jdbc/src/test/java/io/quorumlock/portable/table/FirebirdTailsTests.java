@@ -47,7 +47,7 @@ class FirebirdTailsTests {
 					Row next = Row.of("job", round, text(round));
 					replace(writer, database, next);
 					// If the server commits, the reader's transaction ends at a write
-					store.compareAndSet("own" + round, null, "short").orElseThrow();
+					assertThat(store.compareAndSet("own" + round, null, "short")).isPresent();
 					assertThat(rival.read(List.of("own" + round)).records()).hasSize(1);
 					driver.interceptor = stoppingAtTail(() -> {
 						writer.commit();
