@@ -4,6 +4,7 @@ import java.io.Serial;
 import java.sql.SQLException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
@@ -83,6 +84,10 @@ public final class FailureLog {
 	public void run(String activity, Runnable callback) {
 		try {
 			callback.run();
+		}
+		catch (RejectedExecutionException ex) {
+			// A slow store can answer just when the shutdown has given up on it
+			log(Level.DEBUG, "The lock engine was closed while {} (store '{}', occurrence {})", activity, ex);
 		}
 		catch (RuntimeException ex) {
 			unexpected(activity, ex);

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.read.ListAppender;
+import io.quorumlock.time.EngineLoop;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.slf4j.event.Level;
@@ -38,6 +39,16 @@ class FailureLogTests {
 			.contains("java.lang.IllegalStateException", "java.sql.SQLException (SQL state 08001, error code 7)",
 					"FailureLogTests.entryHasTheStackTracesButNoMessages")
 			.doesNotContain("p1anted");
+	}
+
+	@Test
+	void answerThatReachesAClosedEngineIsNoBug() {
+		EngineLoop engine = new EngineLoop();
+		engine.close();
+		this.log.run("handling an answer", () -> engine.execute(() -> {
+		}));
+		assertThat(this.entries.list).singleElement()
+			.satisfies((entry) -> assertThat(entry.getLevel()).hasToString("DEBUG"));
 	}
 
 	@Test
