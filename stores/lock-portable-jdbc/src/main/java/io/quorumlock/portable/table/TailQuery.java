@@ -4,7 +4,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /**
- * The ways to read a row together with its tail. Most drivers fetch a large object in
+ * The ways to read a row together with its tail. Some drivers fetch a large object in
  * round trips that follow the query, while another instance may replace the row.
  */
 enum TailQuery {
