@@ -80,8 +80,8 @@ class FirebirdPoolTests {
 	private static int isolationOfNextQuery(HikariDataSource pool) throws SQLException {
 		try (Connection connection = pool.getConnection();
 				Statement statement = connection.createStatement();
-				ResultSet result = statement.executeQuery(
-						"select mon$isolation_mode from mon$transactions where mon$transaction_id = current_transaction")) {
+				ResultSet result = statement.executeQuery("select mon$isolation_mode from mon$transactions "
+						+ "where mon$transaction_id = current_transaction")) {
 			result.next();
 			return result.getInt(1);
 		}
