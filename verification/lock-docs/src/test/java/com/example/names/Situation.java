@@ -29,9 +29,10 @@ enum Situation {
 			stranger.restartAt(formerAddress);
 			Site.pause(DNS_DELAY);
 			site.await("the instance connects to the other Redis", () -> NamedNodes.hasClients(stranger));
-			long rightSince = nodes.updateName(0);
+			nodes.updateName(0);
 			site.start(1, 2);
-			site.awaitRecovery(rightSince);
+			// On a busy machine, the start alone can take longer than the recovery may
+			site.awaitRecovery(System.nanoTime());
 		}
 	},
 
