@@ -30,7 +30,7 @@ class OneFaultSimulationTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(longs = { 130, 215, 1799103989166L })
+	@ValueSource(longs = { 130, 215, 1799103989166L, 1799477782204L, 1799477782305L })
 	void lossJustAfterAnotherServerIsBackBreaksNothing(long seed) {
 		assertThat(Simulation.run(new OneFaultHistories(), seed, 1).failures()).isEmpty();
 	}

@@ -134,6 +134,22 @@ class OneFaultTests {
 		assertThat(timeOfUpdate(instance)).isLessThan(Duration.ofSeconds(1));
 	}
 
+	/** Only A and B have the value, and the reader has missed B for a long time. */
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 300 })
+	void queryWaitsForANodeThatIsNotConnectedYetWhenAnotherIsFlushed(int millisUntilTheQuery) {
+		List<Instance> instances = start(2);
+		Instance reader = instances.get(1);
+		reader.connections.get(1).refuse();
+		saveWithoutC(instances.get(0));
+		pass(20 * SECOND);
+		this.a.node().wipe();
+		this.world.schedule(500 * MILLI, reader.connections.get(1)::reconnect);
+		pass(millisUntilTheQuery * MILLI);
+		this.callers.query(reader, "x");
+		pass(5 * SECOND);
+	}
+
 	@Test
 	void callThatFindsAllNodesInSyncWaitsOnlyForTheFastestQuorum() {
 		Instance instance = start(2).get(0);

@@ -15,7 +15,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * If an intact node does not answer, that is a second fault. The wait then ends when the
  * node has been absent for the store timeout, so it delays callers only once in each
- * outage. Only the engine thread uses this class.
+ * outage. Just after a loss, it waits even for such a node, which may have come back a
+ * moment before without this instance having noticed. Only the engine thread uses this
+ * class.
  */
 public final class IntactMajority {
 
@@ -130,7 +132,8 @@ public final class IntactMajority {
 	}
 
 	private long patienceNanos(int node) {
-		return this.nodes.answerTimeoutNanos() - this.nodes.link(node).absentNanos();
+		return Math.max(this.nodes.answerTimeoutNanos() - this.nodes.link(node).absentNanos(),
+				VotingNodes.RETURN_NANOS - this.nodes.guard().nanosSinceLoss());
 	}
 
 	private long leftNanos() {

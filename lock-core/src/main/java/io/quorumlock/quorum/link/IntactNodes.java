@@ -35,8 +35,10 @@ public final class IntactNodes {
 	 * Records what the nodes have said.
 	 * @param lostNow the nodes that may have lost data, and have not got it back
 	 * @param unreadNow the nodes that have not yet said what they know of losses
+	 * @return whether a further node has lost data
 	 */
-	public void update(int lostNow, int unreadNow) {
+	public boolean update(int lostNow, int unreadNow) {
+		boolean isNewLoss = (lostNow & ~this.lost) != 0;
 		for (int node = 0; node < this.intactSince.length; node++) {
 			if ((this.lost & ~lostNow & 1 << node) != 0) {
 				this.intactSince[node] = ++this.version;
@@ -44,6 +46,7 @@ public final class IntactNodes {
 		}
 		this.lost = lostNow;
 		this.unread = unreadNow;
+		return isNewLoss;
 	}
 
 	/** Sets the task that finds out whether the nodes have got their data back. */

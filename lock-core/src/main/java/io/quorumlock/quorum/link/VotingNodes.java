@@ -96,7 +96,7 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 	 * stopped it because another node is back, which not all instances have noticed yet.
 	 */
 	public boolean hasNodeJustFailed() {
-		return size() > 1 && (this.guard.hasNoticedLossWithin(RETURN_NANOS) || IntStream.range(0, size())
+		return size() > 1 && (this.guard.nanosSinceLoss() < RETURN_NANOS || IntStream.range(0, size())
 			.anyMatch((node) -> link(node).absentNanos() >= 0 && hasAnsweredLately(node)));
 	}
 

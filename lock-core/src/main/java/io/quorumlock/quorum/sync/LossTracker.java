@@ -59,7 +59,9 @@ final class LossTracker {
 			.filter((node) -> this.rules.hasLostData(node, view))
 			.mapToInt((node) -> 1 << node.node())
 			.sum();
-		this.nodes.intact().update(lost, this.unread);
+		if (this.nodes.intact().update(lost, this.unread)) {
+			this.nodes.guard().noteLoss();
+		}
 	}
 
 }
