@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 
 import io.quorumlock.Checkpoint;
 import io.quorumlock.LeaseRequest;
+import io.quorumlock.LockName;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.simulation.ChangingQuorum.Instance;
 import io.quorumlock.simulation.ChangingQuorum.Line;
@@ -136,18 +137,54 @@ class OneFaultTests {
 
 	/** Only A and B have the value, and the reader has missed B for a long time. */
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 300 })
-	void queryWaitsForANodeThatIsNotConnectedYetWhenAnotherIsFlushed(int millisUntilTheQuery) {
+	@CsvSource({ "0, 500", "300, 500", "0, 5500", "3000, 5500" })
+	void queryWaitsForANodeThatIsNotConnectedYetWhenAnotherIsFlushed(int millisUntilTheQuery,
+			int millisUntilConnected) {
 		List<Instance> instances = start(2);
 		Instance reader = instances.get(1);
 		reader.connections.get(1).refuse();
 		saveWithoutC(instances.get(0));
 		pass(20 * SECOND);
 		this.a.node().wipe();
-		this.world.schedule(500 * MILLI, reader.connections.get(1)::reconnect);
+		this.world.schedule(millisUntilConnected * MILLI, reader.connections.get(1)::reconnect);
 		pass(millisUntilTheQuery * MILLI);
 		this.callers.query(reader, "x");
-		pass(5 * SECOND);
+		pass(10 * SECOND);
+	}
+
+	/** The reader has not learned that A was in sync between its two losses. */
+	@Test
+	void queryWaitsForThatNodeWhenTheSameOneIsFlushedAgain() {
+		List<Instance> instances = start(2);
+		Instance writer = instances.get(0);
+		Instance reader = instances.get(1);
+		update(writer);
+		writer.lines.forEach((line) -> line.distance = 10 * MILLI);
+		reader.connections.get(1).refuse();
+		this.a.node().wipe();
+		awaitSync(writer);
+		writer.lines.forEach((line) -> line.distance = 0);
+		writer.lines.get(2).isCut = true;
+		this.callers.get(writer, "x", Duration.ZERO, Holder::update);
+		pass(200 * MILLI);
+		writer.lines.get(2).isCut = false;
+		awaitSync(writer);
+		reader.connections.get(0).deafen();
+		this.a.node().wipe();
+		this.world.schedule(500 * MILLI, reader.connections.get(1)::reconnect);
+		this.callers.query(reader, "x");
+		pass(10 * SECOND);
+	}
+
+	@Test
+	void lossDuringALongOutageDelaysQueriesOnce() {
+		Instance reader = start(2).get(0);
+		update(reader);
+		this.b.host().crash();
+		pass(20 * SECOND);
+		this.a.node().wipe();
+		assertThat(timeOfQuery(reader)).isBetween(Duration.ofSeconds(5), Duration.ofMillis(6200));
+		assertThat(timeOfQuery(reader)).isLessThan(Duration.ofMillis(200));
 	}
 
 	@Test
@@ -307,6 +344,16 @@ class OneFaultTests {
 		pass(7 * SECOND);
 		assertThat(ends).hasSize(1);
 		return Duration.ofNanos(ends.get(0) - begun);
+	}
+
+	private Duration timeOfQuery(Instance instance) {
+		long begun = this.world.now();
+		CompletableFuture<Long> end = instance.engine.monitor()
+			.queryValue(LockName.of("x"), "any")
+			.thenApply((found) -> this.world.now());
+		pass(7 * SECOND);
+		assertThat(end).isCompleted();
+		return Duration.ofNanos(end.join() - begun);
 	}
 
 	private List<Instance> start(int count) {

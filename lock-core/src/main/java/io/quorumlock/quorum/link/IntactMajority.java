@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * If an intact node does not answer, that is a second fault. The wait then ends when the
  * node has been absent for the store timeout, so it delays callers only once in each
- * outage. Just after a loss, it waits even for such a node, which may have come back a
- * moment before without this instance having noticed. Only the engine thread uses this
+ * outage. A new loss renews the wait, because the absent node may have come back a moment
+ * before, which this instance has not noticed yet. Only the engine thread uses this
  * class.
  */
 public final class IntactMajority {
@@ -133,11 +133,19 @@ public final class IntactMajority {
 
 	private long patienceNanos(int node) {
 		return Math.max(this.nodes.answerTimeoutNanos() - this.nodes.link(node).absentNanos(),
-				VotingNodes.RETURN_NANOS - this.nodes.guard().nanosSinceLoss());
+				longestWaitNanos() - this.nodes.guard().nanosSinceLoss());
 	}
 
 	private long leftNanos() {
-		return this.nodes.answerTimeoutNanos() - (this.nodes.thread().nanos() - this.startedAt);
+		return longestWaitNanos() - (this.nodes.thread().nanos() - this.startedAt);
+	}
+
+	/**
+	 * If the network has dropped its packets, an attempt to connect can hang for the
+	 * store timeout after the node is back. Only the next attempt reaches the node.
+	 */
+	private long longestWaitNanos() {
+		return this.nodes.answerTimeoutNanos() + VotingNodes.RETURN_NANOS;
 	}
 
 	/** Sends the request, and keeps what the nodes answer. */

@@ -35,10 +35,8 @@ public final class IntactNodes {
 	 * Records what the nodes have said.
 	 * @param lostNow the nodes that may have lost data, and have not got it back
 	 * @param unreadNow the nodes that have not yet said what they know of losses
-	 * @return whether a further node has lost data
 	 */
-	public boolean update(int lostNow, int unreadNow) {
-		boolean isNewLoss = (lostNow & ~this.lost) != 0;
+	public void update(int lostNow, int unreadNow) {
 		for (int node = 0; node < this.intactSince.length; node++) {
 			if ((this.lost & ~lostNow & 1 << node) != 0) {
 				this.intactSince[node] = ++this.version;
@@ -46,7 +44,6 @@ public final class IntactNodes {
 		}
 		this.lost = lostNow;
 		this.unread = unreadNow;
-		return isNewLoss;
 	}
 
 	/** Sets the task that finds out whether the nodes have got their data back. */

@@ -38,7 +38,7 @@ final class LossTracker {
 	}
 
 	void read(NodeReading reading) {
-		this.readings.put(reading.node(), reading);
+		keep(reading);
 		this.unread &= ~(1 << reading.node());
 		publish();
 	}
@@ -47,8 +47,15 @@ final class LossTracker {
 	void heard(NodeReading reading) {
 		NodeReading former = this.readings.get(reading.node());
 		if (former == null || former.incarnation() != reading.incarnation()) {
-			this.readings.put(reading.node(), reading);
+			keep(reading);
 			publish();
+		}
+	}
+
+	private void keep(NodeReading reading) {
+		NodeReading former = this.readings.put(reading.node(), reading);
+		if (former != null && former.incarnation() != reading.incarnation()) {
+			this.nodes.guard().noteLoss();
 		}
 	}
 
@@ -59,9 +66,7 @@ final class LossTracker {
 			.filter((node) -> this.rules.hasLostData(node, view))
 			.mapToInt((node) -> 1 << node.node())
 			.sum();
-		if (this.nodes.intact().update(lost, this.unread)) {
-			this.nodes.guard().noteLoss();
-		}
+		this.nodes.intact().update(lost, this.unread);
 	}
 
 }
