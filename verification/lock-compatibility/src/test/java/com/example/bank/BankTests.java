@@ -11,8 +11,10 @@ class BankTests {
 
 	@Test
 	void startsOnItsDatabase() throws InterruptedException {
+		// On a busy machine, the first lock can take longer than the file lets it wait
 		try (ConfigurableApplicationContext context = SpringApplication.run(BankApplication.class,
-				"--spring.config.name=bank", "--server.port=0")) {
+				"--spring.config.name=bank", "--server.port=0", "--lock.policy.max-wait-time=1m",
+				"--lock.locks.accounts.wait-time=1m")) {
 			Accounts accounts = context.getBean(Accounts.class);
 			assertThat(accounts.transfer("ann", "bob", 5)).startsWith("done");
 			assertThat(accounts.balance("bob")).isEqualTo(5);
