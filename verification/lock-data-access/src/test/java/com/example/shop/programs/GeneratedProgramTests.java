@@ -88,6 +88,13 @@ class GeneratedProgramTests {
 		checkSeed(Setting.JSONB, Generator::race, 1799456996470L);
 	}
 
+	/** The other holder changes another column, and Hibernate writes the whole row. */
+	@Test
+	@Tag("slow")
+	void callerMayKeepTheDigitsThatAnotherHolderHasCutOff() {
+		checkSeed(Setting.JSONB, Generator::race, 1799500230417L);
+	}
+
 	@Test
 	@Tag("slow")
 	void listenerMaySetTheSearchPath() {

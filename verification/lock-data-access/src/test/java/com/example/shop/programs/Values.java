@@ -39,6 +39,9 @@ final class Values {
 	/** Has more digits than any database keeps. */
 	private static final Instant TIME = Instant.parse("2030-01-01T10:00:00.123456789Z");
 
+	/** Hibernate loads this number from JSON as a double, which has fewer digits. */
+	static final BigDecimal LONG_NUMBER = new BigDecimal("1.123456789012345678");
+
 	private Values() {
 	}
 
@@ -63,7 +66,7 @@ final class Values {
 			map.put("customer", 42L);
 		}
 		else if (number == 2) {
-			map.put("amount", new BigDecimal("1.123456789012345678"));
+			map.put("amount", LONG_NUMBER);
 		}
 		if (type == Details.class) {
 			Details details = new Details();

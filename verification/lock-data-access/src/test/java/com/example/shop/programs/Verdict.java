@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 
 import com.example.shop.Outcome;
 
+import org.springframework.util.StringUtils;
+
 /**
  * The result of comparing a program with and without its locks.
  *
@@ -143,11 +145,24 @@ record Verdict(Program program, List<String> faults, boolean completed) {
 		Outcome fresh = new Run(race.alone(), false, Prices.ignored()).toEnd();
 		Outcome kept = new Run(race.alone(), true, Prices.ignored()).toEnd();
 		if (race.site().setting() != Setting.SHARED
-				&& differences.stream().anyMatch((each) -> each.startsWith("rows:"))) {
+				&& differences.stream().anyMatch((each) -> each.startsWith("rows:") && !keepsLongNumber(each))) {
 			// Most JSON values differ from those that are loaded, but their rows do not
 			return !kept.rows().equals(fresh.rows());
 		}
 		return !kept.differencesFrom(fresh).isEmpty();
+	}
+
+	/**
+	 * Returns whether the rows differ only in that the lock has kept the digits of a long
+	 * number. The other holder cuts them off when Hibernate writes back the JSON that it
+	 * has loaded. Both rows load as the same value, so the caller keeps its own.
+	 */
+	private static boolean keepsLongNumber(String difference) {
+		String exact = Values.LONG_NUMBER.toString();
+		String rounded = Double.toString(Values.LONG_NUMBER.doubleValue());
+		String[] rows = difference.substring("rows: ".length()).split(" instead of ");
+		return rows[0].replace(exact, rounded).equals(rows[1].replace(exact, rounded))
+				&& StringUtils.countOccurrencesOf(rows[0], exact) > StringUtils.countOccurrencesOf(rows[1], exact);
 	}
 
 	/**
