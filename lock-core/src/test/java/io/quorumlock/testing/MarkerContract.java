@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Matcher;
@@ -19,10 +20,13 @@ import io.quorumlock.NodeHealth;
 import io.quorumlock.NodeVote;
 import io.quorumlock.QuarantineCause;
 import io.quorumlock.QuorumUnavailableException;
+import io.quorumlock.event.LockEvent;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.quorum.engine.LockMonitor;
 import io.quorumlock.quorum.settings.QuorumSettings;
 import io.quorumlock.quorum.settings.RetrySettings;
 import io.quorumlock.status.NodeOwnerReport;
+import io.quorumlock.status.NodeStatistics;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.Scenario;
 import io.quorumlock.testkit.TestTimeouts;
@@ -115,6 +119,8 @@ public abstract class MarkerContract {
 		try (QuorumLockManager holder = connect(store, "holder");
 				QuorumLockManager other = connect(store, "other");
 				Lease held = holder.acquire(JOB)) {
+			List<LockEvent> events = new CopyOnWriteArrayList<>();
+			holder.engine().monitor().listen(events::add);
 			if (situation.standby() != null) {
 				situation.standby().happen(store);
 				letPass(ROUNDING.plusSeconds(1));
@@ -130,7 +136,7 @@ public abstract class MarkerContract {
 				assertThat(ask(other, FREE)).as("a new lock").isEqualTo(NodeVote.Vote.QUARANTINED);
 				assertThat(ask(other, JOB)).as("a second holder").isNotEqualTo(NodeVote.Vote.GRANTED);
 				requireQuarantine(other, situation.causes(), start);
-				awaitRegistration(holder, held);
+				awaitRegistration(holder, held, events);
 			}
 			held.ensureHeld();
 		}
@@ -173,18 +179,14 @@ public abstract class MarkerContract {
 	}
 
 	/** The holder learns of the quarantine with its next call, here a health check. */
-	private static void awaitRegistration(QuorumLockManager holder, Lease held) {
+	private static void awaitRegistration(QuorumLockManager holder, Lease held, List<LockEvent> events) {
 		health(holder);
+		LockMonitor monitor = holder.engine().monitor();
 		Await.until("the holder has registered its lock again", () -> {
 			held.ensureHeld();
-			NodeOwnerReport owner = holder.engine()
-				.monitor()
-				.queryOwner(held.lock())
-				.toCompletableFuture()
-				.join()
-				.get(0);
-			return held.fencingToken().equals(owner.token());
-		});
+			NodeOwnerReport owner = monitor.queryOwner(held.lock()).toCompletableFuture().join().get(0);
+			return new Registration(owner, monitor.nodes().get(0), events);
+		}, (seen) -> held.fencingToken().equals(seen.owner().token()));
 	}
 
 	/**
@@ -288,6 +290,10 @@ public abstract class MarkerContract {
 		// Holds at any speed: the longer a test takes, the less time it expects to be
 		// left.
 		return System.nanoTime();
+	}
+
+	/** What a failure shows about a holder that has not registered its lock again. */
+	private record Registration(NodeOwnerReport owner, NodeStatistics requests, List<LockEvent> events) {
 	}
 
 	/**
