@@ -32,8 +32,10 @@ import org.springframework.util.StringUtils;
 /** A persistent attribute that a program may read and change. */
 record Attribute(Field field) {
 
-	/** A trigger keeps {@code updatedAt}, whose new value a lock may make visible. */
-	private static final Set<String> UNUSED = Set.of("id", "version", "updatedAt");
+	/** A trigger keeps this attribute, whose new value a lock may make visible. */
+	static final String TIME_OF_TRIGGER = "updatedAt";
+
+	private static final Set<String> UNUSED = Set.of("id", "version", TIME_OF_TRIGGER);
 
 	static List<Attribute> of(Class<?> type) {
 		List<Attribute> attributes = new ArrayList<>();

@@ -63,6 +63,13 @@ class GeneratedProgramTests {
 		checkSeed(Setting.CALLBACKS, Generator::quiet, 1799428948058L);
 	}
 
+	/** The merge of a detached entity brings back the time from before the trigger. */
+	@Test
+	@Tag("slow")
+	void readOnlyEntityWhoseTimeAMergeHasChangedMayBeWarnedOf() {
+		checkSeed(Setting.CALLBACKS, Generator::quiet, 1799511005470L);
+	}
+
 	@Test
 	@Tag("slow")
 	void entityWithCallbacksKeepsItsProtection() {

@@ -17,10 +17,8 @@ record Lifecycle(Choices choose) {
 			case 7 -> clear(!this.choose.oneIn(3));
 			case 8 -> Step.of("refresh(" + variable + ")",
 					(run) -> run.with(variable, (entity) -> run.inTransaction(() -> run.entities.refresh(entity))));
-			case 9 -> Step.of("setReadOnly(" + variable + ")", (run) -> run.with(variable, (entity) -> {
-				session(run).setReadOnly(entity, true);
-				run.prices.madeReadOnly(entity);
-			}));
+			case 9 -> Step.of("setReadOnly(" + variable + ")",
+					(run) -> run.with(variable, (entity) -> run.prices.setReadOnly(session(run), entity)));
 			case 10 -> (this.choose.topic() == Topic.CARTS) ? filter(!this.choose.oneIn(3)) : flush();
 			default -> flush();
 		};

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import com.example.shop.Shop;
@@ -23,6 +24,9 @@ import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.hibernate.proxy.HibernateProxy;
+
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Watches a run for the three cases in which a lock may be noticed although nobody else
@@ -131,8 +135,26 @@ final class Prices {
 		}
 	}
 
-	void madeReadOnly(Object entity) {
+	void setReadOnly(Session session, Object entity) {
+		this.readOnlyDiffers |= this.watching && hasChangedTime(session, entity);
+		session.setReadOnly(entity, true);
 		this.readOnly.add(entity);
+	}
+
+	/**
+	 * Returns whether the program has changed the time that a trigger keeps. It never
+	 * sets that attribute, but a merge copies the old time of a detached entity.
+	 */
+	private static boolean hasChangedTime(Session session, Object entity) {
+		if (!Hibernate.isInitialized(entity)
+				|| ReflectionUtils.findField(Hibernate.getClass(entity), Attribute.TIME_OF_TRIGGER) == null) {
+			return false;
+		}
+		Object target = Hibernate.unproxy(entity);
+		EntityEntry entry = session.unwrap(SessionImplementor.class).getPersistenceContext().getEntry(target);
+		return entry != null && entry.getLoadedState() != null
+				&& !Objects.equals(entry.getLoadedValue(Attribute.TIME_OF_TRIGGER),
+						ReflectionTestUtils.getField(target, Attribute.TIME_OF_TRIGGER));
 	}
 
 	void changed(Object entity) {
