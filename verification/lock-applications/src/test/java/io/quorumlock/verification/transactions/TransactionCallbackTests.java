@@ -2,6 +2,7 @@ package io.quorumlock.verification.transactions;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.testkit.PostgresDatabase;
@@ -10,11 +11,12 @@ import io.quorumlock.testkit.junit.Installed;
 import io.quorumlock.verification.transactions.CallerApplication.Manager;
 import io.quorumlock.verification.transactions.CallerApplication.Way;
 import org.assertj.core.api.SoftAssertions;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.api.TestFactory;
 
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.transaction.TransactionExecution;
@@ -39,18 +41,35 @@ class TransactionCallbackTests {
 
 	private CallerApplication application;
 
-	@ParameterizedTest
-	@EnumSource
-	void lockChangesNothingOnPostgres(Manager manager) {
-		compare(manager, this.database.url());
+	@AfterEach
+	void stop() {
+		if (this.application != null) {
+			this.application.close();
+		}
 	}
 
-	@ParameterizedTest
-	@EnumSource
+	@TestFactory
+	Stream<DynamicTest> lockChangesNothingWithJdbcOnPostgres() {
+		return comparisons(Manager.JDBC, this.database.url());
+	}
+
+	@TestFactory
+	Stream<DynamicTest> lockChangesNothingWithJpaOnPostgres() {
+		return comparisons(Manager.JPA, this.database.url());
+	}
+
+	@TestFactory
 	@Installed("mariadbd")
 	@Tag("slow")
-	void lockChangesNothingOnMariaDb(Manager manager) {
-		compare(manager, SharedDatabases.mariaDb());
+	Stream<DynamicTest> lockChangesNothingWithJdbcOnMariaDb() {
+		return comparisons(Manager.JDBC, SharedDatabases.mariaDb());
+	}
+
+	@TestFactory
+	@Installed("mariadbd")
+	@Tag("slow")
+	Stream<DynamicTest> lockChangesNothingWithJpaOnMariaDb() {
+		return comparisons(Manager.JPA, SharedDatabases.mariaDb());
 	}
 
 	@Test
@@ -97,20 +116,21 @@ class TransactionCallbackTests {
 		}
 	}
 
-	private void compare(Manager manager, String url) {
-		try (CallerApplication started = new CallerApplication(manager, url)) {
-			this.application = started;
-			SoftAssertions softly = new SoftAssertions();
-			for (End end : End.values()) {
-				for (Callback callback : Callback.values()) {
-					for (Propagation propagation : Propagation.values()) {
-						compare(new Case(end, callback, propagation, false), softly);
-						compare(new Case(end, callback, propagation, true), softly);
-					}
-				}
-			}
-			softly.assertAll();
+	/** A single test of all cases could reach the time limit on a busy machine. */
+	private Stream<DynamicTest> comparisons(Manager manager, String url) {
+		this.application = new CallerApplication(manager, url);
+		return Stream.of(End.values())
+			.flatMap((end) -> Stream.of(Callback.values())
+				.map((callback) -> DynamicTest.dynamicTest(end + ", " + callback, () -> compare(end, callback))));
+	}
+
+	private void compare(End end, Callback callback) {
+		SoftAssertions softly = new SoftAssertions();
+		for (Propagation propagation : Propagation.values()) {
+			compare(new Case(end, callback, propagation, false), softly);
+			compare(new Case(end, callback, propagation, true), softly);
 		}
+		softly.assertAll();
 	}
 
 	private void compare(Case each, SoftAssertions softly) {
