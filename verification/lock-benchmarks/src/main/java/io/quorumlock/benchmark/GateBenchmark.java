@@ -88,7 +88,7 @@ public class GateBenchmark {
 	public void stop() {
 		this.election.stop().toCompletableFuture().join();
 		this.manager.close();
-		this.executor.shutdown();
+		this.executor.shutdownNow();
 	}
 
 	/**
