@@ -49,7 +49,7 @@ final class OperationResults {
 
 			The table shows the traffic in both directions, with the default settings (`-Dworkloads=fleet-traffic`).
 			The figures for a start cover all instances in the next three seconds on Redis, and five on PostgreSQL.
-			They include the routine work of the idle instances, and vary widely. The machine was busy with other work.
+			They include the routine work of the idle instances, and vary widely.
 
 			%s
 			[Recovery](#recovery) has the time without locks after a crash of the store.

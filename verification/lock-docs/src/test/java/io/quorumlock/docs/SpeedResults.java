@@ -52,8 +52,8 @@ final class SpeedResults {
 			The other stores were measured only locally:
 
 			%s
-			Quorum Lock is not always the fastest. A single local thread gets more locks from `pg_advisory_lock`, from
-			ShedLock on MariaDB, and from jetcd. With 32 threads on a replica set of MongoDB, ShedLock is faster too.
+			Quorum Lock is not always the fastest. A single local thread gets more locks from `pg_advisory_lock` and
+			from jetcd. With 32 threads on a replica set of MongoDB, ShedLock is faster too.
 
 			If threads compete for the same lock, Quorum Lock passes it from thread to thread within an instance. With
 			four instances of four threads on one lock in a local Redis, it reached %s locks per second, Spring
@@ -79,7 +79,6 @@ final class SpeedResults {
 
 	private String section() {
 		requireLoss(POSTGRES, LOCAL.get(0), "`pg_advisory_lock`");
-		requireLoss(MARIADB, LOCAL.get(0), "ShedLock");
 		requireLoss(ETCD, LOCAL.get(0), "jetcd");
 		requireLoss(REPLICA_SET, LOCAL.get(1), "ShedLock");
 		List<Store> main = List.of(REDIS, POSTGRES);
