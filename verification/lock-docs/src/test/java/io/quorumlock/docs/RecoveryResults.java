@@ -37,7 +37,7 @@ final class RecoveryResults {
 
 			The time for a replica under the same address comes from the [failure
 			scenarios](#lost-updates-under-failures), and counts from the kill of the primary. The times for 100
-			instances come from two runs of `.ci/deep fleet`, in which the instances and the server share two cores.
+			instances come from three runs of `.ci/deep fleet`, in which the instances and the server share two cores.
 			The range for MongoDB covers %d elections, and counts from the freeze until the leases of five instances
 			were renewed again (`-Dworkloads=frozen-primary`).
 			""";
