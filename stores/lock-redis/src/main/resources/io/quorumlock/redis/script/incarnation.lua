@@ -16,12 +16,20 @@ local function incarnation_rules()
 		redis.pcall('PUBLISH', key .. ':channel:births', 'born')
 	end
 
+	-- Since 7.4, Redis counts a flush only when its memory has been freed in the background, and never if the client has
+	-- left by then. Any object that is freed in the background may therefore come from a flush.
+	local function may_hide_flush(info)
+		local major, minor = match(info, 'redis_version:(%d+)%.(%d+)')
+		return major and tonumber(major) * 1000 + tonumber(minor) >= 7004
+			and (match(info, 'lazyfree_pending_objects:[1-9]') or match(info, 'lazyfreed_objects:[1-9]'))
+	end
+
 	-- The start of the process, if a server without a status cannot have forgotten a lock since then, and otherwise nil.
 	-- Keys are lost with the process, with its role, by eviction or by commands that the server counts. A member of a
 	-- cluster may have got the slot a moment ago, without the keys.
 	local function blank_since()
 		local info = redis.pcall('INFO', 'all')
-		if type(info) ~= 'string' then
+		if type(info) ~= 'string' or may_hide_flush(info) then
 			return nil
 		end
 		for _, command in ipairs({ 'flushall', 'flushdb', 'swapdb', 'debug', 'config|resetstat', 'config:' }) do
