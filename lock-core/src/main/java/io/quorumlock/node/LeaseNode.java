@@ -126,6 +126,14 @@ public interface LeaseNode {
 	}
 
 	/**
+	 * Tries a new connection now, beside a connection or an attempt that hangs. The
+	 * engine calls this on its thread when a quorum needs the node, which has not
+	 * answered for a while.
+	 */
+	default void tryNewConnection() {
+	}
+
+	/**
 	 * Tells the node that it is one of several, so that its warnings can say whether
 	 * locks still work. Any thread may call this.
 	 * @param withoutIt returns a sentence about what the other nodes can do. It is called

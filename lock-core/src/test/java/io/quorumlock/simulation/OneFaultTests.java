@@ -152,6 +152,53 @@ class OneFaultTests {
 		pass(10 * SECOND);
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 300, 3000 })
+	void callsReachANodeWhoseAttemptToConnectHangsWhenAnotherIsFlushed(int millisUntilTheCalls) {
+		List<Instance> instances = start(2);
+		Instance reader = instances.get(1);
+		reader.connections.get(1).refuse();
+		saveWithoutC(instances.get(0));
+		pass(20 * SECOND);
+		reader.connections.get(1).hang();
+		instances.get(0).lines.forEach((line) -> line.distance = 200 * MILLI);
+		this.a.node().wipe();
+		pass(millisUntilTheCalls * MILLI);
+		this.callers.query(reader, "x");
+		assertThat(timeOfUpdate(reader)).isLessThan(Duration.ofSeconds(1));
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 20_000 })
+	void callsReachANodeWhoseAttemptToConnectHangsWhenAnotherIsKilled(int millisOfAbsence) {
+		Instance instance = start(2).get(0);
+		List<Holder> holders = new ArrayList<>();
+		this.callers.get(instance, "held", Duration.ZERO, holders::add);
+		pass(SECOND);
+		instance.connections.get(2).refuse();
+		pass(millisOfAbsence * MILLI);
+		instance.connections.get(2).hang();
+		instance.connections.get(1).refuse();
+		holders.get(0).update();
+		this.callers.query(instance, "x");
+		assertThat(timeOfUpdate(instance)).isLessThan(Duration.ofSeconds(1));
+	}
+
+	@Test
+	void silentNodeGetsFurtherConnectionsOnlyJustAfterTheQuorumHasComeToNeedIt() {
+		Instance instance = start(2).get(0);
+		this.callers.get(instance, "held", Duration.ZERO, (holder) -> {
+		});
+		this.b.host().stop();
+		update(instance);
+		pass(60 * SECOND);
+		assertThat(instance.connections).allMatch((connection) -> connection.newConnectionsTried() == 0);
+		this.a.node().wipe();
+		timeOfQuery(instance);
+		pass(60 * SECOND);
+		assertThat(instance.connections.get(1).newConnectionsTried()).isBetween(1, 3);
+	}
+
 	/** The reader has not learned that A was in sync between its two losses. */
 	@Test
 	void queryWaitsForThatNodeWhenTheSameOneIsFlushedAgain() {

@@ -62,6 +62,10 @@ public class SimulatedConnection implements LeaseNode {
 
 	private boolean refused;
 
+	private boolean hangs;
+
+	private int newConnectionsTried;
+
 	private boolean isClosed;
 
 	private Runnable onReconnectFailed = () -> {
@@ -197,6 +201,7 @@ public class SimulatedConnection implements LeaseNode {
 	 */
 	public void reconnect() {
 		this.refused = false;
+		this.hangs = false;
 		this.connection++;
 		this.arrived = new ArrayDeque<>();
 		this.lastArrival = 0;
@@ -224,6 +229,26 @@ public class SimulatedConnection implements LeaseNode {
 	public void refuse() {
 		this.refused = true;
 		this.client.run(this.onReconnectFailed);
+	}
+
+	/**
+	 * Makes the node reachable after {@link #refuse()}, while the attempt to connect that
+	 * is under way hangs.
+	 */
+	void hang() {
+		this.hangs = true;
+	}
+
+	@Override
+	public void tryNewConnection() {
+		this.newConnectionsTried++;
+		if (this.hangs) {
+			this.world.schedule(this.weather.delayNanos(), this::reconnect);
+		}
+	}
+
+	int newConnectionsTried() {
+		return this.newConnectionsTried;
 	}
 
 	@Override

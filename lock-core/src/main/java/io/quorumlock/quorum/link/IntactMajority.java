@@ -132,7 +132,7 @@ public final class IntactMajority {
 	}
 
 	private long patienceNanos(int node) {
-		return Math.max(this.nodes.answerTimeoutNanos() - this.nodes.link(node).absentNanos(),
+		return Math.max(this.nodes.answerTimeoutNanos() - this.nodes.link(node).condition().absentNanos(),
 				longestWaitNanos() - this.nodes.guard().nanosSinceLoss());
 	}
 
@@ -141,8 +141,8 @@ public final class IntactMajority {
 	}
 
 	/**
-	 * If the network has dropped its packets, an attempt to connect can hang for the
-	 * store timeout after the node is back. Only the next attempt reaches the node.
+	 * After a loss, the {@link AbsenceCheck} has an absent node try a new connection. The
+	 * node then has the store timeout to answer on it.
 	 */
 	private long longestWaitNanos() {
 		return this.nodes.answerTimeoutNanos() + VotingNodes.RETURN_NANOS;

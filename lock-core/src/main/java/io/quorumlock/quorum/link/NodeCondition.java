@@ -55,6 +55,9 @@ final class NodeCondition {
 
 	private long absentSince;
 
+	private Runnable onFailure = () -> {
+	};
+
 	NodeCondition(LeaseNode node, LinkSettings settings, Ticker ticker, FailureDetector failureDetector) {
 		this.node = node;
 		this.settings = settings;
@@ -62,6 +65,11 @@ final class NodeCondition {
 		this.answeredAt = ticker.nanos();
 		this.failureDetector = failureDetector;
 		this.breaker = new NodeCircuitBreaker(node.name(), settings, ticker);
+	}
+
+	/** Sets the listener that runs when the node begins to be absent or unable. */
+	void onFailure(Runnable listener) {
+		this.onFailure = listener;
 	}
 
 	/** Forgets past failures when the node has a new connection. */
@@ -97,6 +105,7 @@ final class NodeCondition {
 		if (!this.isAbsent) {
 			this.isAbsent = true;
 			this.absentSince = this.ticker.nanos() - nanos;
+			this.onFailure.run();
 		}
 	}
 
@@ -197,11 +206,15 @@ final class NodeCondition {
 
 	/** Notes whether the node could report its status or open a session. */
 	void noteAbility(List<Operation> asked, BatchResult.Answered batch) {
+		boolean wasUnable = this.unable;
 		for (int i = 0; i < asked.size(); i++) {
 			Operation operation = asked.get(i);
 			if (operation instanceof Operation.Open || OverloadRules.asksForStatus(operation)) {
 				this.unable = batch.answers().get(i) instanceof Answer.Failed;
 			}
+		}
+		if (this.unable && !wasUnable) {
+			this.onFailure.run();
 		}
 	}
 

@@ -136,7 +136,7 @@ public final class QuorumPoll {
 	}
 
 	private boolean isLikelyToConfirm(int node) {
-		return hasConfirmed(node) || (this.answers.get(node) == null && this.nodes.link(node).isPrompt());
+		return hasConfirmed(node) || (this.answers.get(node) == null && this.nodes.link(node).condition().isPrompt());
 	}
 
 	private boolean mayConfirm(int node) {

@@ -52,21 +52,27 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 				connections.get(node).joinQuorum(() -> nodes.outlookWithout(nodes.name(node)));
 			}
 		}
+		if (links.size() > 1) {
+			AbsenceCheck check = new AbsenceCheck(nodes);
+			links.forEach((link) -> link.condition().onFailure(check::nodeFailed));
+			nodes.guard().onLoss(check::nodeFailed);
+		}
 		return nodes;
 	}
 
-	private boolean isReplaceable(int node) {
+	boolean isReplaceable(int node) {
 		int prompt = 0;
 		for (int other = 0; other < size(); other++) {
-			prompt |= (other != node && link(other).isPrompt() && !abstains(other)) ? 1 << other : 0;
+			prompt |= (other != node && link(other).condition().isPrompt() && !abstains(other)) ? 1 << other : 0;
 		}
 		return Integer.bitCount(prompt) >= this.quorum && this.intact.canSpare(node, prompt);
 	}
 
 	/** Returns whether a node is slow or has failed, while a quorum is prompt. */
 	public boolean isOutsidePromptQuorum(int node) {
-		return !link(node).isPrompt()
-				&& IntStream.range(0, size()).filter((other) -> link(other).isPrompt()).count() >= this.quorum;
+		return !link(node).condition().isPrompt() && IntStream.range(0, size())
+			.filter((other) -> link(other).condition().isPrompt())
+			.count() >= this.quorum;
 	}
 
 	/** Says in a sentence whether locks work while one of several nodes does not. */
@@ -76,7 +82,7 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 		for (int node = 0; node < size(); node++) {
 			if (!name(node).equals(name)) {
 				boolean mayVote = canVote(node) && !link(node).refusesRequests();
-				if (link(node).isConnecting() || (mayVote && link(node).absentNanos() >= 0)) {
+				if (link(node).isConnecting() || (mayVote && link(node).condition().absentNanos() >= 0)) {
 					uncertain++;
 				}
 				else if (mayVote) {
@@ -97,11 +103,11 @@ public record VotingNodes(List<NodeLink> links, int quorum, RestartGuard guard, 
 	 */
 	public boolean hasNodeJustFailed() {
 		return size() > 1 && (this.guard.nanosSinceLoss() < RETURN_NANOS || IntStream.range(0, size())
-			.anyMatch((node) -> link(node).absentNanos() >= 0 && hasAnsweredLately(node)));
+			.anyMatch((node) -> link(node).condition().absentNanos() >= 0 && hasAnsweredLately(node)));
 	}
 
 	boolean hasAnsweredLately(int node) {
-		return link(node).absentNanos() < RETURN_NANOS;
+		return link(node).condition().absentNanos() < RETURN_NANOS;
 	}
 
 	/** Starts a request that waits for slow nodes if its outcome depends on them. */

@@ -172,8 +172,8 @@ final class Witness {
 		if (answer instanceof Answer.Rivals) {
 			this.failures = 0;
 		}
-		else if (answer instanceof Answer.Failed failed && this.link.isPrompt() && !this.link.refusesRequests()
-				&& ++this.failures >= LASTING_FAILURES) {
+		else if (answer instanceof Answer.Failed failed && this.link.condition().isPrompt()
+				&& !this.link.refusesRequests() && ++this.failures >= LASTING_FAILURES) {
 			this.warnOnce.atWarn()
 				.addKeyValue("node", this.link.name())
 				.log("The Redis server '{}' cannot record which servers the instances use for the other nodes: {}. "

@@ -86,7 +86,7 @@ final class WitnessedNode {
 	void connected(BooleanSupplier countsEarlierVotes) {
 		RedisProcess found = this.node.process();
 		if (this.process != null && (found == null || !found.run().equals(this.process.run()))) {
-			this.formers.add(new Former(this.process, this.link.answeredAt(), countsEarlierVotes));
+			this.formers.add(new Former(this.process, this.link.condition().answeredAt(), countsEarlierVotes));
 		}
 		if (found == null || !found.equals(this.process)) {
 			this.isUnheard = found != null;
@@ -108,8 +108,8 @@ final class WitnessedNode {
 			this.process = connected;
 			uses.add(new Use(connected, 0));
 		}
-		else if (this.process != null && isRecent(this.link.answeredAt())) {
-			uses.add(new Use(this.process, millisSince(this.link.answeredAt())));
+		else if (this.process != null && isRecent(this.link.condition().answeredAt())) {
+			uses.add(new Use(this.process, millisSince(this.link.condition().answeredAt())));
 		}
 		this.formers.forEach((former) -> uses.add(new Use(former.process(), millisSince(former.heardAt()))));
 		return uses;

@@ -45,6 +45,8 @@
  * <li>The statistics and the circuit breaker count each exchange once.
  * </ul>
  * <p>
+ * When an absent node becomes needed, {@code AbsenceCheck} has it try a new connection.
+ * <p>
  * Two further classes decide whether the grant of a node counts. {@code RestartGuard}
  * knows the nodes that may have lost data, and {@code ServerAgreement} those for which
  * another instance uses another server. {@code IntactNodes} knows whose answers lack

@@ -21,6 +21,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A network that fails on demand: forwards TCP connections to a server on the loopback
@@ -210,6 +211,21 @@ public final class FaultProxy implements AutoCloseable {
 			this.refusing = false;
 			this.links.stream().filter(ProxyLink::isSpoiled).forEach(ProxyLink::reset);
 		});
+	}
+
+	/**
+	 * Lets new connections work after {@link #halfOpen()}, while the earlier ones stay
+	 * silent.
+	 */
+	public void healNewConnections() {
+		call(() -> this.halfOpen = false);
+	}
+
+	/** Returns how many connections are open. */
+	public int connections() {
+		AtomicLong open = new AtomicLong();
+		call(() -> open.set(this.links.stream().filter((link) -> !link.isClosed()).count()));
+		return open.intValue();
 	}
 
 	private void call(Runnable command) {

@@ -72,6 +72,17 @@ final class DeadConnectionDetector {
 		}
 	}
 
+	/**
+	 * Begins a new period if an answer is missing, so that earlier answers do not keep
+	 * the connection from being doubted.
+	 */
+	void forgetAnswers() {
+		if (this.timer != null && this.heard && this.owed > 0) {
+			this.timer.cancel();
+			setTimer();
+		}
+	}
+
 	void answered() {
 		this.owed--;
 		this.heard = true;

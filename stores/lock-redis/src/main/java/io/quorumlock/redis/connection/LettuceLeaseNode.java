@@ -1,6 +1,5 @@
 package io.quorumlock.redis.connection;
 
-import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,11 +10,8 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-import io.lettuce.core.ConnectionFuture;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
-import io.lettuce.core.codec.StringCodec;
-import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.quorumlock.log.Loggers;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
@@ -28,6 +24,7 @@ import io.quorumlock.node.connection.NodeLifecycle;
 import io.quorumlock.node.connection.NodeLog;
 import io.quorumlock.node.set.PeerNodeSet;
 import io.quorumlock.node.set.SyncableNode;
+import io.quorumlock.redis.connection.Opening.Opened;
 import io.quorumlock.redis.registry.ServerIdentityTracker;
 import io.quorumlock.redis.script.BatchCodec;
 import io.quorumlock.redis.server.RedisNodeSettings;
@@ -108,8 +105,8 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	/** Whether an attempt to connect is in progress, including its handshake. */
 	private boolean connecting;
 
-	/** Where the latest attempt to connect has led, if that is known. */
-	private @Nullable SocketAddress attemptedAddress;
+	/** The first part of the latest attempt to connect. */
+	private @Nullable Opening opening;
 
 	/** The number of the latest connection. */
 	private long connections;
@@ -227,6 +224,16 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	}
 
 	@Override
+	public void tryNewConnection() {
+		if (this.connection != null) {
+			this.connection.expectAnswer();
+		}
+		if (this.opening != null && !this.lifecycle.isClosed()) {
+			this.opening.tryBeside();
+		}
+	}
+
+	@Override
 	public void watchNodeSets(BiConsumer<PeerNodeSet, List<PeerNodeSet>> listener) {
 		this.servers.watchNodeSets(listener);
 	}
@@ -271,36 +278,20 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void connect() {
 		this.connecting = true;
-		this.attemptedAddress = null;
-		try {
-			this.login.prepare()
-				.thenCompose((uri) -> this.login.clear(uri, this.client))
-				.thenCompose(this::open)
-				.whenComplete((opened, failure) -> whileConnecting(() -> attempted(opened, failure)));
-		}
-		catch (RuntimeException ex) {
-			failed(ConnectionFailure.problem(ex), ex);
-		}
-	}
-
-	private CompletionStage<Opened> open(RedisURI uri) {
-		ConnectionFuture<StatefulRedisPubSubConnection<String, String>> opening = this.client
-			.connectPubSubAsync(StringCodec.UTF8, uri);
-		return this.thread.bring(opening)
-			.whenComplete((connected, failure) -> this.attemptedAddress = opening.getRemoteAddress())
-			.thenApply(
-					(connected) -> new Opened(connected, MappingClient.original(this.client, this.attemptedAddress)));
+		Opening next = new Opening(this.login, this.client, this.thread);
+		this.opening = next;
+		next.outcome().whenComplete((opened, failure) -> whileConnecting(() -> attempted(next, opened, failure)));
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")
-	private void attempted(@Nullable Opened opened, @Nullable Throwable failure) {
+	private void attempted(Opening attempt, @Nullable Opened opened, @Nullable Throwable failure) {
 		if (opened == null) {
 			// A server that has worked before is merely down if the connection ends at
 			// once, as it does behind a proxy
 			NodeProblem problem = (this.latest != null && failure != null)
 					? ConnectionFailure.problemOfKnownServer(failure)
 					: ConnectionFailure.problem(failure, this.login.isEncrypted());
-			failed(this.login.locate(problem, this.attemptedAddress), failure);
+			failed(this.login.locate(problem, attempt.address()), failure);
 		}
 		else if (this.lifecycle.isClosed() || (this.connection != null && this.connection.isAnswering())) {
 			this.connecting = false;
@@ -453,10 +444,6 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	@Override
 	public String toString() {
 		return "LettuceLeaseNode[" + this.name + ", " + this.lifecycle.status() + "]";
-	}
-
-	/** A new connection, and the address to which it leads, which a Sentinel may name. */
-	private record Opened(StatefulRedisPubSubConnection<String, String> connection, @Nullable SocketAddress address) {
 	}
 
 	/** Moves this node to the primary that the Sentinels name. */

@@ -447,6 +447,11 @@ final class NodeConnection implements ServerConnection {
 		return this.detector.hasAnswered() && !this.superseded;
 	}
 
+	/** Doubts this connection unless a missing answer arrives soon. */
+	void expectAnswer() {
+		this.detector.forgetAnswers();
+	}
+
 	/** Ends the connection. Pending batches are reported as unanswered. */
 	void close() {
 		close(CompletableFuture.completedFuture(null));

@@ -85,6 +85,11 @@ public record ShardedNode(String name, List<? extends LeaseNode> parts) implemen
 	}
 
 	@Override
+	public void tryNewConnection() {
+		this.parts.forEach(LeaseNode::tryNewConnection);
+	}
+
+	@Override
 	public void subscribe(String channel, Consumer<String> messages) {
 		this.parts.forEach((part) -> part.subscribe(channel, messages));
 	}

@@ -1,0 +1,137 @@
+package io.quorumlock.redis.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.quorumlock.Lease;
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
+import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.testing.Voters;
+import io.quorumlock.testkit.Await;
+import io.quorumlock.testkit.FaultProxy;
+import io.quorumlock.testkit.RedisServer;
+import io.quorumlock.testkit.TestTimeouts;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * The time just after a network has dropped packets, in which the server is back but the
+ * connections to it still hang. No timeout expires unless a test lets it.
+ */
+class BlackHoleTests {
+
+	private final RedisServer server = RedisServer.shared();
+
+	private final FaultProxy network = FaultProxy.start(this.server.port());
+
+	@AfterEach
+	void stop() {
+		this.network.close();
+		this.server.close();
+	}
+
+	@Test
+	void callGetsItsLockWhenAnotherServerFailsWhileTheAttemptToConnectHangs() throws InterruptedException {
+		try (RedisServer second = RedisServer.shared();
+				RedisServer third = RedisServer.shared();
+				QuorumLockManager locks = PatientNodes
+					.locks("one", List.of(this.network.redisUri(), second.uri(), third.uri()))
+					.connect()) {
+			Voters.awaitAll(locks);
+			this.network.halfOpen();
+			this.network.reset();
+			awaitConnections(1);
+			this.network.healNewConnections();
+			second.kill();
+			try (Lease lease = locks.acquire(LeaseRequest.of("orders").withWaitTime(TestTimeouts.LIMIT))) {
+				assertThat(lease.isHeld()).isTrue();
+			}
+		}
+	}
+
+	@Test
+	void newConnectionOvertakesAnAttemptThatHangs() {
+		try (NodeFixture fixture = new NodeFixture(this.network.redisUri())) {
+			this.network.halfOpen();
+			fixture.node.start();
+			awaitConnections(1);
+			this.network.healNewConnections();
+			tryNewConnection(fixture);
+			Await.until("the node is connected", fixture.node::connected);
+			this.network.heal();
+			awaitConnections(1);
+			assertThat(fixture.answers()).isEmpty();
+		}
+	}
+
+	@Test
+	void slowAttemptIsNotGivenUpForANewConnection() {
+		try (FaultProxy silent = FaultProxy.start(this.server.port());
+				NodeFixture fixture = new NodeFixture(this.network.redisUri())) {
+			silent.halfOpen();
+			this.server.pause();
+			fixture.node.start();
+			awaitConnections(1);
+			this.network.redirect(silent.port());
+			tryNewConnection(fixture);
+			awaitConnections(2);
+			this.server.resume();
+			Await.until("the node is connected", fixture.node::connected);
+		}
+	}
+
+	@Test
+	void onlyOneOfSeveralNewConnectionsStays() {
+		try (NodeFixture fixture = new NodeFixture(this.network.redisUri())) {
+			this.network.stall();
+			fixture.node.start();
+			tryNewConnection(fixture);
+			tryNewConnection(fixture);
+			awaitConnections(3);
+			this.network.heal();
+			Await.until("the node is connected", fixture.node::connected);
+			awaitConnections(1);
+			assertThat(fixture.answers()).isEmpty();
+		}
+	}
+
+	@Test
+	void newConnectionReplacesADeadOneThatHasAnsweredAMomentBefore() throws Exception {
+		try (NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected()) {
+			this.network.forget();
+			CompletableFuture<BatchResult> lost = fixture.submit();
+			tryNewConnection(fixture);
+			fixture.timeouts.advance(TestTimeouts.NODE_TIMEOUT);
+			assertThat(lost.get()).isInstanceOf(Answer.Unanswered.class);
+			assertThat(fixture.answers()).isEmpty();
+		}
+	}
+
+	@Test
+	void connectionThatAnswersAfterAllIsKept() throws Exception {
+		try (NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected()) {
+			this.network.stall();
+			CompletableFuture<BatchResult> late = fixture.submit();
+			tryNewConnection(fixture);
+			fixture.timeouts.advance(TestTimeouts.NODE_TIMEOUT.minus(Duration.ofMillis(1)));
+			this.network.heal();
+			assertThat(late.get()).isInstanceOf(BatchResult.Answered.class);
+			fixture.timeouts.advance(PatientNodes.SILENCE);
+			assertThat(fixture.node.connected()).isTrue();
+		}
+	}
+
+	private void awaitConnections(int count) {
+		Await.until("the proxy has " + count + " connections", this.network::connections, (open) -> open == count);
+	}
+
+	private static void tryNewConnection(NodeFixture fixture) {
+		CompletableFuture.runAsync(fixture.node::tryNewConnection, fixture.loop.timers()::execute).join();
+	}
+
+}
