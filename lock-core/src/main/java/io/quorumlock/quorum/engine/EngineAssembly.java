@@ -167,7 +167,7 @@ public class EngineAssembly {
 		this.nodes.link(node).connected();
 		this.nodes.servers().connected(node, this.groups.watchVotesSoFar(node));
 		this.nodes.guard().queryStatus(node);
-		this.groups.renewFailed(node);
+		this.groups.connected(node);
 		this.sync.connected(node);
 	}
 

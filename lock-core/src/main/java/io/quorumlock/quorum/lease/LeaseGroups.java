@@ -57,9 +57,12 @@ public final class LeaseGroups implements InstanceHoldings {
 		all().forEach((group) -> group.sessions().renew(node));
 	}
 
-	/** Repeats the renewals that have failed on a node, because it is back. */
-	public void renewFailed(int node) {
+	/**
+	 * Repeats the renewals and repairs that have failed on a node, because it is back.
+	 */
+	public void connected(int node) {
 		all().filter((group) -> group.risk().hasFailed(node)).forEach((group) -> group.sessions().renew(node));
+		all().filter(LeaseGroup::keepsLocks).forEach((group) -> group.resumeRepair(node));
 	}
 
 	@Override

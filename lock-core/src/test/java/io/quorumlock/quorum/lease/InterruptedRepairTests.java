@@ -1,0 +1,125 @@
+package io.quorumlock.quorum.lease;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+import io.quorumlock.LeaseRequest;
+import io.quorumlock.node.Answer;
+import io.quorumlock.node.BatchResult;
+import io.quorumlock.node.LeaseNode;
+import io.quorumlock.node.Operation;
+import io.quorumlock.quorum.acquire.AcquireResult;
+import io.quorumlock.quorum.engine.EngineAssembly;
+import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.simulation.Cluster;
+import io.quorumlock.simulation.Cluster.Client;
+import io.quorumlock.simulation.World;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * A holder loses its connection while it registers its lock again on a store that has
+ * lost its data.
+ */
+class InterruptedRepairTests {
+
+	private final Cluster cluster = new Cluster(new World(1), 1);
+
+	private final Client client = this.cluster.client();
+
+	static Stream<Arguments> interruptions() {
+		return Stream.of(Operation.Open.class, Operation.Regrant.class)
+			.flatMap((step) -> Stream.of(Arguments.of(step, false), Arguments.of(step, true)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("interruptions")
+	void repairGoesOnWithTheNextConnection(Class<? extends Operation> step, boolean reconnectsFirst) {
+		BreakingNode node = new BreakingNode(this.client.connections().get(0));
+		LockEngine engine = new EngineAssembly(List.of(node), this.client.manager().engine().settings(),
+				this.client.process().clock(), this.client.process(), this.client.process(), this.client.process())
+			.engine();
+		List<AcquireResult> results = new ArrayList<>();
+		engine.acquire(LeaseRequest.of("orders"), Duration.ZERO, results::add);
+		this.cluster.pass(Duration.ofMillis(100));
+		assertThat(results).singleElement().isInstanceOf(AcquireResult.Acquired.class);
+
+		node.breaksAt = step;
+		this.cluster.host(0).node().wipe();
+		node.reconnect();
+		this.cluster.pass(Duration.ofMillis(20));
+		assertThat(this.cluster.host(0).node().assigned()).isEmpty();
+
+		if (reconnectsFirst) {
+			node.reconnect();
+		}
+		node.lost.forEach((result) -> this.client.process()
+			.execute(() -> result.accept(new Answer.Unanswered("connection lost"))));
+		if (!reconnectsFirst) {
+			this.cluster.pass(Duration.ofMillis(20));
+			node.reconnect();
+		}
+		this.cluster.pass(Duration.ofMillis(100));
+		assertThat(this.cluster.host(0).node().assigned()).hasSize(1);
+	}
+
+	/** Loses every batch from a certain operation on, until it is connected again. */
+	private static final class BreakingNode implements LeaseNode {
+
+		private final LeaseNode node;
+
+		private final List<Consumer<BatchResult>> lost = new ArrayList<>();
+
+		private Class<? extends Operation> breaksAt;
+
+		private boolean isBroken;
+
+		private Runnable onConnected;
+
+		BreakingNode(LeaseNode node) {
+			this.node = node;
+		}
+
+		void reconnect() {
+			this.isBroken = false;
+			this.onConnected.run();
+		}
+
+		@Override
+		public String name() {
+			return this.node.name();
+		}
+
+		@Override
+		public void onConnected(Runnable listener) {
+			this.onConnected = listener;
+		}
+
+		@Override
+		public void submit(List<Operation> operations, Consumer<BatchResult> result) {
+			if (this.breaksAt != null && operations.stream().anyMatch(this.breaksAt::isInstance)) {
+				this.breaksAt = null;
+				this.isBroken = true;
+			}
+			if (this.isBroken) {
+				this.lost.add(result);
+			}
+			else {
+				this.node.submit(operations, result);
+			}
+		}
+
+		@Override
+		public void subscribe(String channel, Consumer<String> messages) {
+			this.node.subscribe(channel, messages);
+		}
+
+	}
+
+}
