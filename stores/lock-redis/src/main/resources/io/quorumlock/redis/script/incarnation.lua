@@ -16,12 +16,18 @@ local function incarnation_rules()
 		redis.pcall('PUBLISH', key .. ':channel:births', 'born')
 	end
 
+	local function has_freed(info)
+		return type(info) ~= 'string' or match(info, 'lazyfree_pending_objects:[1-9]')
+			or match(info, 'lazyfreed_objects:[1-9]')
+	end
+
 	-- Since 7.4, Redis counts a flush only when its memory has been freed in the background, and never if the client has
-	-- left by then. Any object that is freed in the background may therefore come from a flush.
+	-- left by then. Any object that is freed in the background may therefore come from a flush. Another thread moves
+	-- the objects from one counter to the other, so a single reading can miss them in both.
 	local function may_hide_flush(info)
 		local major, minor = match(info, 'redis_version:(%d+)%.(%d+)')
 		return major and tonumber(major) * 1000 + tonumber(minor) >= 7004
-			and (match(info, 'lazyfree_pending_objects:[1-9]') or match(info, 'lazyfreed_objects:[1-9]'))
+			and (has_freed(info) or has_freed(redis.pcall('INFO', 'memory')))
 	end
 
 	-- The start of the process, if a server without a status cannot have forgotten a lock since then, and otherwise nil.

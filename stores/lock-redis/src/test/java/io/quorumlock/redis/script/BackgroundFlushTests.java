@@ -73,6 +73,20 @@ class BackgroundFlushTests {
 		}
 	}
 
+	/** The moment is too short to be met on purpose, so the first reading is changed. */
+	@Test
+	void serverIsQuarantinedIfOneReadingFindsTheKeysInNeitherCounter() {
+		String reading = "redis.pcall('INFO', 'all')";
+		String script = ScriptClock.replaceOnce(ScriptClock.SOURCE, reading,
+				"(string.gsub(string.gsub(" + reading + ", '_objects:%d+', '_objects:0'), 'cmdstat_flush', ''))");
+		try (RedisServer server = start("redis-server-8");
+				StatefulRedisConnection<String, String> connection = TestClient.connect(server)) {
+			connection.sync().set("any", "value");
+			connection.sync().flushall();
+			assertThat(status(connection.sync(), script)).endsWith(" 30000 30000 emptied");
+		}
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "redis-server-7", "redis-server-8" })
 	void serverThatHasFreedNothingInTheBackgroundIsNew(String program) {
@@ -115,7 +129,11 @@ class BackgroundFlushTests {
 	}
 
 	private String status(RedisCommands<String, String> redis) {
-		List<String> answers = redis.eval(ScriptClock.SOURCE, ScriptOutputType.MULTI, new String[] { LeaseScript.KEY },
+		return status(redis, ScriptClock.SOURCE);
+	}
+
+	private String status(RedisCommands<String, String> redis, String script) {
+		List<String> answers = redis.eval(script, ScriptOutputType.MULTI, new String[] { LeaseScript.KEY },
 				this.clock.stamp(this.codec.encode(1, "run-1", List.of(new Operation.QueryStatus(30_000)))));
 		return answers.getFirst();
 	}
