@@ -105,8 +105,8 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	/** Whether an attempt to connect is in progress, including its handshake. */
 	private boolean connecting;
 
-	/** The first part of the latest attempt to connect. */
-	private @Nullable Opening opening;
+	/** The latest attempt to connect, even if it is over. */
+	private @Nullable ConnectionRace race;
 
 	/** The number of the latest connection. */
 	private long connections;
@@ -228,8 +228,8 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 		if (this.connection != null) {
 			this.connection.expectAnswer();
 		}
-		if (this.opening != null && !this.lifecycle.isClosed()) {
-			this.opening.tryBeside();
+		if (this.race != null && !this.lifecycle.isClosed()) {
+			this.race.tryBeside(this.candidate);
 		}
 	}
 
@@ -278,9 +278,19 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void connect() {
 		this.connecting = true;
-		Opening next = new Opening(this.login, this.client, this.thread);
-		this.opening = next;
-		next.outcome().whenComplete((opened, failure) -> whileConnecting(() -> attempted(next, opened, failure)));
+		this.race = new ConnectionRace(() -> new Opening(this.login, this.client, this.thread), this::replaceCandidate);
+		Opening first = this.race.first();
+		first.outcome().whenComplete((opened, failure) -> whileConnecting(() -> attempted(first, opened, failure)));
+	}
+
+	private boolean replaceCandidate(NodeConnection hanging, Opened opened) {
+		if (hanging != this.candidate || (this.connection != null && this.connection.isAnswering())) {
+			return false;
+		}
+		this.candidate = null;
+		hanging.close();
+		whileConnecting(() -> shakeHands(opened));
+		return true;
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")

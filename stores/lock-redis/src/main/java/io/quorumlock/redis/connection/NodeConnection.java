@@ -211,12 +211,16 @@ final class NodeConnection implements ServerConnection {
 			}
 		};
 		this.thread.schedule(PING_LIMIT.toNanos(), once);
-		this.thread.bring(this.connection.async().ping()).whenComplete((pong, failure) -> {
+		ping().whenComplete((pong, failure) -> {
 			if (!this.ended) {
 				this.tenure.outlivedSwitch();
 			}
 			once.run();
 		});
+	}
+
+	CompletionStage<String> ping() {
+		return this.thread.bring(this.connection.async().ping());
 	}
 
 	@Override

@@ -3,7 +3,10 @@ package io.quorumlock.redis.client;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
+import io.lettuce.core.RedisURI;
+import io.lettuce.core.api.StatefulRedisConnection;
 import io.quorumlock.Lease;
 import io.quorumlock.LeaseRequest;
 import io.quorumlock.node.Answer;
@@ -16,6 +19,7 @@ import io.quorumlock.testkit.RedisServer;
 import io.quorumlock.testkit.TestTimeouts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import reactor.core.publisher.Mono;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -29,9 +33,12 @@ class BlackHoleTests {
 
 	private final FaultProxy network = FaultProxy.start(this.server.port());
 
+	private final AtomicInteger logins = new AtomicInteger();
+
 	@AfterEach
 	void stop() {
 		this.network.close();
+		this.server.execute("CLIENT UNPAUSE");
 		this.server.close();
 	}
 
@@ -101,6 +108,47 @@ class BlackHoleTests {
 	}
 
 	@Test
+	void newConnectionOvertakesAHandshakeThatHangs() {
+		try (NodeFixture fixture = nodeInItsHandshake()) {
+			this.network.forget();
+			this.server.execute("CLIENT UNPAUSE");
+			tryNewConnection(fixture);
+			Await.until("the node is connected", fixture.node::connected);
+			assertThat(fixture.answers()).isEmpty();
+		}
+	}
+
+	@Test
+	void slowHandshakeIsRepeatedOnlyOnce() {
+		try (NodeFixture fixture = nodeInItsHandshake()) {
+			String first = blockedClient();
+			tryNewConnection(fixture);
+			Await.until("the handshake is repeated", this::blockedClient,
+					(client) -> !client.isEmpty() && !client.equals(first));
+			tryNewConnection(fixture);
+			assertThat(this.logins).hasValue(2);
+			this.server.execute("CLIENT UNPAUSE");
+			Await.until("the node is connected", fixture.node::connected);
+		}
+	}
+
+	@Test
+	void newConnectionIsClosedIfTheHandshakeEndsFirst() {
+		try (FaultProxy slow = FaultProxy.start(this.server.port()); NodeFixture fixture = nodeInItsHandshake()) {
+			slow.stall();
+			this.network.redirect(slow.port());
+			tryNewConnection(fixture);
+			awaitConnections(2);
+			this.server.execute("CLIENT UNPAUSE");
+			Await.until("the node is connected", fixture.node::connected);
+			slow.heal();
+			awaitConnections(1);
+			slow.refuse();
+			assertThat(fixture.answers()).isEmpty();
+		}
+	}
+
+	@Test
 	void newConnectionReplacesADeadOneThatHasAnsweredAMomentBefore() throws Exception {
 		try (NodeFixture fixture = new NodeFixture(this.network.redisUri()).connected()) {
 			this.network.forget();
@@ -123,6 +171,31 @@ class BlackHoleTests {
 			assertThat(late.get()).isInstanceOf(BatchResult.Answered.class);
 			fixture.timeouts.advance(PatientNodes.SILENCE);
 			assertThat(fixture.node.connected()).isTrue();
+		}
+	}
+
+	/** The server accepts the login, but holds the script of the handshake back. */
+	private NodeFixture nodeInItsHandshake() {
+		this.server.execute("CLIENT PAUSE " + TestTimeouts.LEASE_TIME.toMillis() + " WRITE");
+		RedisURI uri = RedisURI.create(this.network.redisUri());
+		uri.setCredentialsProvider(() -> {
+			this.logins.incrementAndGet();
+			return Mono.empty();
+		});
+		NodeFixture fixture = new NodeFixture(uri);
+		fixture.node.start();
+		Await.until("the handshake waits", () -> !blockedClient().isEmpty());
+		return fixture;
+	}
+
+	private String blockedClient() {
+		try (StatefulRedisConnection<String, String> operator = TestClient.connect(this.server)) {
+			return operator.sync()
+				.clientList()
+				.lines()
+				.filter((client) -> client.contains(" flags=b "))
+				.map((client) -> client.substring(0, client.indexOf(' ')))
+				.reduce("", (earlier, later) -> later);
 		}
 	}
 
