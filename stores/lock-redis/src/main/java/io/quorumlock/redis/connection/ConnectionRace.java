@@ -2,21 +2,26 @@ package io.quorumlock.redis.connection;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
 
+import io.lettuce.core.RedisClient;
 import io.quorumlock.redis.connection.Opening.Opened;
+import io.quorumlock.time.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Lets further connections compete with an attempt to connect that may hang. Until a
- * login is accepted, the first connection wins. During the handshake, a new connection
- * wins if its login is accepted before the other one has answered a ping. That happens
- * only once, because a handshake sends the script, and a slow network might otherwise
- * never finish that. Used on the engine's thread only.
+ * login is accepted, the first connection wins. During the handshake, both connections
+ * get a ping, the new one after its login. The old one is replaced only if it loses in
+ * spite of that lead. That happens only once, because a handshake sends the script, and a
+ * slow network might otherwise never finish that. Used on the engine's thread only.
  */
 final class ConnectionRace {
 
-	private final Supplier<Opening> openings;
+	private final LoginResolver login;
+
+	private final RedisClient client;
+
+	private final Timers thread;
 
 	private final BiPredicate<NodeConnection, Opened> replace;
 
@@ -29,10 +34,13 @@ final class ConnectionRace {
 	 * @param replace gives a handshake up for a new connection, or returns {@code false}
 	 * if that is no longer needed
 	 */
-	ConnectionRace(Supplier<Opening> openings, BiPredicate<NodeConnection, Opened> replace) {
-		this.openings = openings;
+	ConnectionRace(LoginResolver login, RedisClient client, Timers thread,
+			BiPredicate<NodeConnection, Opened> replace) {
+		this.login = login;
+		this.client = client;
+		this.thread = thread;
 		this.replace = replace;
-		this.first = openings.get();
+		this.first = new Opening(login, client, thread);
 	}
 
 	/** Returns the opening with which the attempt has begun. */
@@ -51,15 +59,24 @@ final class ConnectionRace {
 		}
 		else if (!this.hasReplaced) {
 			CompletableFuture<String> ping = candidate.ping().toCompletableFuture();
-			this.openings.get().outcome().thenAccept((opened) -> {
-				if (!ping.isDone() && this.replace.test(candidate, opened)) {
-					this.hasReplaced = true;
-				}
-				else {
-					opened.connection().closeAsync();
-				}
-			});
+			new Opening(this.login, this.client, this.thread).outcome()
+				.thenAccept((rival) -> compare(candidate, ping, rival));
 		}
+	}
+
+	/** The ping of the candidate ends with its handshake's timeout at the latest. */
+	@SuppressWarnings("FutureReturnValueIgnored")
+	private void compare(NodeConnection candidate, CompletableFuture<String> ping, Opened rival) {
+		CompletableFuture<String> rivalPing = this.thread.bring(rival.connection().async().ping())
+			.toCompletableFuture();
+		CompletableFuture.anyOf(ping, rivalPing).whenComplete((pong, failure) -> {
+			if (!ping.isDone() && rival.connection().isOpen() && this.replace.test(candidate, rival)) {
+				this.hasReplaced = true;
+			}
+			else {
+				LettuceConnections.close(rival.connection());
+			}
+		});
 	}
 
 }

@@ -277,8 +277,12 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 
 	@SuppressWarnings("FutureReturnValueIgnored")
 	private void connect() {
+		// A doubt can begin an attempt during the pause before a scheduled one
+		if (this.connecting) {
+			return;
+		}
 		this.connecting = true;
-		this.race = new ConnectionRace(() -> new Opening(this.login, this.client, this.thread), this::replaceCandidate);
+		this.race = new ConnectionRace(this.login, this.client, this.thread, this::replaceCandidate);
 		Opening first = this.race.first();
 		first.outcome().whenComplete((opened, failure) -> whileConnecting(() -> attempted(first, opened, failure)));
 	}
@@ -362,7 +366,7 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	private void doubt(NodeConnection doubtful) {
 		// Trying a second connection is harmless if the server is merely busy, because it
 		// then answers on the existing connection before it accepts a new one
-		if (doubtful == this.connection && !this.connecting) {
+		if (doubtful == this.connection) {
 			connect();
 		}
 	}

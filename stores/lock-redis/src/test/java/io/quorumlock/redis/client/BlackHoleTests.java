@@ -1,10 +1,12 @@
 package io.quorumlock.redis.client;
 
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.lettuce.core.RedisConnectionException;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.quorumlock.Lease;
@@ -12,6 +14,7 @@ import io.quorumlock.LeaseRequest;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.quorum.QuorumLockManager;
+import io.quorumlock.redis.server.RedisNodeSettings;
 import io.quorumlock.testing.Voters;
 import io.quorumlock.testkit.Await;
 import io.quorumlock.testkit.FaultProxy;
@@ -34,6 +37,8 @@ class BlackHoleTests {
 	private final FaultProxy network = FaultProxy.start(this.server.port());
 
 	private final AtomicInteger logins = new AtomicInteger();
+
+	private int failingLogin;
 
 	@AfterEach
 	void stop() {
@@ -174,18 +179,51 @@ class BlackHoleTests {
 		}
 	}
 
+	@Test
+	void scheduledAttemptDoesNotBeginBesideOneThatIsUnderWay() throws Exception {
+		Duration timeout = TestTimeouts.NODE_TIMEOUT;
+		Duration pause = timeout.multipliedBy(12);
+		RedisNodeSettings settings = new RedisNodeSettings(Duration.ofHours(1), false, 0, 1, PatientNodes.HANDSHAKE,
+				timeout, PatientNodes.SILENCE, pause, pause);
+		this.failingLogin = 2;
+		try (NodeFixture fixture = new NodeFixture(uriThatCountsLogins(), settings).connected()) {
+			fixture.timeouts.advance(PatientNodes.SILENCE);
+			this.network.stall();
+			CompletableFuture<BatchResult> late = fixture.submit();
+			fixture.timeouts.advance(timeout);
+			this.network.heal();
+			late.get();
+			fixture.timeouts.advance(timeout);
+			this.network.stall();
+			fixture.submit();
+			fixture.timeouts.advance(timeout);
+			assertThat(this.logins).hasValue(3);
+			fixture.timeouts.advance(pause);
+			assertThat(this.logins).hasValue(3);
+			this.network.heal();
+			Await.until("the node is connected", fixture.node::connected);
+			awaitConnections(1);
+		}
+	}
+
 	/** The server accepts the login, but holds the script of the handshake back. */
 	private NodeFixture nodeInItsHandshake() {
 		this.server.execute("CLIENT PAUSE " + TestTimeouts.LEASE_TIME.toMillis() + " WRITE");
-		RedisURI uri = RedisURI.create(this.network.redisUri());
-		uri.setCredentialsProvider(() -> {
-			this.logins.incrementAndGet();
-			return Mono.empty();
-		});
-		NodeFixture fixture = new NodeFixture(uri);
+		NodeFixture fixture = new NodeFixture(uriThatCountsLogins());
 		fixture.node.start();
 		Await.until("the handshake waits", () -> !blockedClient().isEmpty());
 		return fixture;
+	}
+
+	private RedisURI uriThatCountsLogins() {
+		RedisURI uri = RedisURI.create(this.network.redisUri());
+		uri.setCredentialsProvider(() -> {
+			if (this.logins.incrementAndGet() == this.failingLogin) {
+				throw new RedisConnectionException("refused", new ConnectException());
+			}
+			return Mono.empty();
+		});
+		return uri;
 	}
 
 	private String blockedClient() {
