@@ -17,6 +17,7 @@ import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -41,15 +42,7 @@ class InterruptedRepairTests {
 	@ParameterizedTest
 	@MethodSource("interruptions")
 	void repairGoesOnWithTheNextConnection(Class<? extends Operation> step, boolean reconnectsFirst) {
-		BreakingNode node = new BreakingNode(this.client.connections().get(0));
-		LockEngine engine = new EngineAssembly(List.of(node), this.client.manager().engine().settings(),
-				this.client.process().clock(), this.client.process(), this.client.process(), this.client.process())
-			.engine();
-		List<AcquireResult> results = new ArrayList<>();
-		engine.acquire(LeaseRequest.of("orders"), Duration.ZERO, results::add);
-		this.cluster.pass(Duration.ofMillis(100));
-		assertThat(results).singleElement().isInstanceOf(AcquireResult.Acquired.class);
-
+		BreakingNode node = holdLock();
 		node.breaksAt = step;
 		this.cluster.host(0).node().wipe();
 		node.reconnect();
@@ -59,14 +52,57 @@ class InterruptedRepairTests {
 		if (reconnectsFirst) {
 			node.reconnect();
 		}
-		node.lost.forEach((result) -> this.client.process()
-			.execute(() -> result.accept(new Answer.Unanswered("connection lost"))));
+		failLostBatches(node);
 		if (!reconnectsFirst) {
 			this.cluster.pass(Duration.ofMillis(20));
 			node.reconnect();
 		}
 		this.cluster.pass(Duration.ofMillis(100));
 		assertThat(this.cluster.host(0).node().assigned()).hasSize(1);
+	}
+
+	/**
+	 * A proxy or a busy server may still run the requests of a connection that the holder
+	 * has given up. They must not move the lock to a session that nobody renews.
+	 */
+	@Test
+	void lateRequestsOfALostConnectionLeaveTheLockTaken() {
+		BreakingNode node = holdLock();
+		node.losesRepairs = true;
+		this.cluster.host(0).node().wipe();
+		node.reconnect();
+		this.cluster.pass(Duration.ofMillis(20));
+
+		node.losesRepairs = false;
+		failLostBatches(node);
+		this.cluster.pass(Duration.ofMillis(20));
+		node.reconnect();
+		this.cluster.pass(Duration.ofMillis(100));
+		assertThat(this.cluster.host(0).node().assigned()).hasSize(1);
+
+		assertThat(node.late).isNotEmpty().allSatisfy(Runnable::run);
+		this.cluster.pass(Duration.ofMinutes(2));
+		List<AcquireResult> results = new ArrayList<>();
+		this.cluster.client().manager().engine().acquire(LeaseRequest.of("orders"), Duration.ZERO, results::add);
+		this.cluster.pass(Duration.ofSeconds(1));
+		assertThat(results).singleElement().isInstanceOf(AcquireResult.Contended.class);
+	}
+
+	private BreakingNode holdLock() {
+		BreakingNode node = new BreakingNode(this.client.connections().get(0));
+		LockEngine engine = new EngineAssembly(List.of(node), this.client.manager().engine().settings(),
+				this.client.process().clock(), this.client.process(), this.client.process(), this.client.process())
+			.engine();
+		List<AcquireResult> results = new ArrayList<>();
+		engine.acquire(LeaseRequest.of("orders"), Duration.ZERO, results::add);
+		this.cluster.pass(Duration.ofMillis(100));
+		assertThat(results).singleElement().isInstanceOf(AcquireResult.Acquired.class);
+		return node;
+	}
+
+	private void failLostBatches(BreakingNode node) {
+		node.lost.forEach((result) -> this.client.process()
+			.execute(() -> result.accept(new Answer.Unanswered("connection lost"))));
 	}
 
 	/** Loses every batch from a certain operation on, until it is connected again. */
@@ -76,7 +112,16 @@ class InterruptedRepairTests {
 
 		private final List<Consumer<BatchResult>> lost = new ArrayList<>();
 
+		/** Delivers the lost batches after all. */
+		private final List<Runnable> late = new ArrayList<>();
+
 		private Class<? extends Operation> breaksAt;
+
+		/**
+		 * Whether a renewal gets a new connection, on which the batches that open a
+		 * session or restore a grant are lost.
+		 */
+		private boolean losesRepairs;
 
 		private boolean isBroken;
 
@@ -107,8 +152,15 @@ class InterruptedRepairTests {
 				this.breaksAt = null;
 				this.isBroken = true;
 			}
-			if (this.isBroken) {
+			if (this.losesRepairs && operations.stream().anyMatch(Operation.Renew.class::isInstance)) {
+				reconnect();
+			}
+			boolean repairs = operations.stream()
+				.anyMatch((operation) -> operation instanceof Operation.Open || operation instanceof Operation.Regrant);
+			if (this.isBroken || (this.losesRepairs && repairs)) {
 				this.lost.add(result);
+				this.late.add(() -> this.node.submit(operations, (ignored) -> {
+				}));
 			}
 			else {
 				this.node.submit(operations, result);

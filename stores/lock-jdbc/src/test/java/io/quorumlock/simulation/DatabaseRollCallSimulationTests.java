@@ -56,6 +56,11 @@ class DatabaseRollCallSimulationTests {
 		assertThat(Simulation.run(new OnDatabases(null), 1_798_444_990_789L, 1).failures()).isEmpty();
 	}
 
+	@Test
+	void lateRequestsOfALostConnectionLeaveTheLockTaken() {
+		assertThat(Simulation.run(new OnDatabases(null), 1_799_565_548_973L, 1).failures()).isEmpty();
+	}
+
 	/**
 	 * Each mutant has the seed of a history that has caught it. The others need races
 	 * that are too rare here, and are left to {@link DatabaseMembershipRaceTests}.
