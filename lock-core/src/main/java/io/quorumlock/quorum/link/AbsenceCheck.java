@@ -10,9 +10,9 @@ import io.quorumlock.time.DefaultTimes;
  * as healthy, so an operator may stop the next one. Only a connection that is begun after
  * this failure shows whether the first server is still away.
  * <p>
- * Each failure leads to two checks, and checks are one reconnect pause apart. A silent
- * server is therefore asked about as often as a dead one at most, and only while further
- * failures occur. Only the engine thread uses this class.
+ * Each failure leads to at most two checks, and checks are one reconnect pause apart. A
+ * silent server is therefore asked about as often as a dead one at most, and only while
+ * further failures occur. Only the engine thread uses this class.
  */
 final class AbsenceCheck {
 

@@ -42,7 +42,8 @@ import org.slf4j.Logger;
  * <ul>
  * <li><em>Connecting.</em> {@code LoginResolver} supplies the address and the
  * credentials, and the new connection is the {@code candidate} during its
- * {@code Handshake}.</li>
+ * {@code Handshake}. If the attempt may hang, {@code ConnectionRace} opens further
+ * connections beside it.</li>
  * <li><em>Connected.</em> Batches go to {@code connection}.</li>
  * <li><em>Doubting.</em> The connection is slow to answer, so a replacement is opened
  * beside it. If the old connection answers before the replacement is open, the
