@@ -8,6 +8,7 @@ import io.quorumlock.node.Operation;
 import io.quorumlock.node.SessionId;
 import io.quorumlock.quorum.link.QuorumPoll;
 import io.quorumlock.quorum.session.Session;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request that only the owner of a lock may send. If it has to be repeated, it first
@@ -24,12 +25,25 @@ record OwnerQuestion(CallerLease caller, Function<SessionId, Operation> operatio
 			lease.group().askForVote(lease, node);
 		}
 		Session session = lease.heldUnder(node);
+		if (session == null && isRepeated) {
+			session = openingSession(lease, node);
+		}
 		if (session != null) {
 			lease.group().nodes().link(node).send(this.operation.apply(session.id()), reply);
 		}
 		else {
 			reply.accept(new Answer.NotSent("it has not granted the lease"));
 		}
+	}
+
+	/**
+	 * Returns the session that a node has yet to confirm, if there is one. The node
+	 * refuses the request under it, but the poll waits for that answer, and can then ask
+	 * again.
+	 */
+	private static @Nullable Session openingSession(QuorumLease lease, int node) {
+		Session session = lease.group().sessions().current(node);
+		return (session != null && session.deadline() == null) ? session : null;
 	}
 
 	/** After a hand-off, the next caller of this instance uses the same grants. */
