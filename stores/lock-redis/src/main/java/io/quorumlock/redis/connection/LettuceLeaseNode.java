@@ -288,8 +288,12 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 		first.outcome().whenComplete((opened, failure) -> whileConnecting(() -> attempted(first, opened, failure)));
 	}
 
+	private boolean isAnswering() {
+		return this.connection != null && this.connection.isAnswering();
+	}
+
 	private boolean replaceCandidate(NodeConnection hanging, Opened opened) {
-		if (hanging != this.candidate || (this.connection != null && this.connection.isAnswering())) {
+		if (hanging != this.candidate || isAnswering()) {
 			return false;
 		}
 		this.candidate = null;
@@ -308,9 +312,9 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 					: ConnectionFailure.problem(failure, this.login.isEncrypted());
 			failed(this.login.locate(problem, attempt.address()), failure);
 		}
-		else if (this.lifecycle.isClosed() || (this.connection != null && this.connection.isAnswering())) {
+		else if (this.lifecycle.isClosed() || isAnswering()) {
 			this.connecting = false;
-			opened.connection().closeAsync();
+			LettuceConnections.close(opened.connection());
 		}
 		else {
 			shakeHands(opened);
@@ -407,9 +411,9 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 	private void failed(NodeProblem reason, @Nullable Throwable failure) {
 		ConnectionFailure.logIfUnexpected(this.failures, "connecting", failure);
 		this.connecting = false;
-		boolean isSilent = this.connection == null || !this.connection.isAnswering();
 		LettuceLeaseNode twin = this.others.get(this.servers.takeDuplicate(this.name));
-		if (isSilent && ((twin != null && this.login.tryAddressOf(twin.login)) || this.login.tryNextTarget(failure))) {
+		if (!isAnswering()
+				&& ((twin != null && this.login.tryAddressOf(twin.login)) || this.login.tryNextTarget(failure))) {
 			if (this.connection == null) {
 				this.servers.release(this.name);
 			}
@@ -419,7 +423,7 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 		if (this.connection == null) {
 			disconnected(reason);
 		}
-		else if (isSilent) {
+		else if (!isAnswering()) {
 			this.lifecycle.reconnect().later();
 		}
 		this.lifecycle.attemptEnded();

@@ -68,7 +68,7 @@ final class Opening {
 						failed.accept(failure);
 					}
 					else if (!this.outcome.complete(opened)) {
-						opened.connection().closeAsync();
+						LettuceConnections.close(opened.connection());
 					}
 				});
 		}
