@@ -6,14 +6,11 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import io.quorumlock.LeaseRequest;
 import io.quorumlock.node.Answer;
 import io.quorumlock.node.BatchResult;
 import io.quorumlock.node.LeaseNode;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.AcquireResult;
-import io.quorumlock.quorum.engine.EngineAssembly;
-import io.quorumlock.quorum.engine.LockEngine;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
@@ -82,21 +79,12 @@ class InterruptedRepairTests {
 
 		assertThat(node.late).isNotEmpty().allSatisfy(Runnable::run);
 		this.cluster.pass(Duration.ofMinutes(2));
-		List<AcquireResult> results = new ArrayList<>();
-		this.cluster.client().manager().engine().acquire(LeaseRequest.of("orders"), Duration.ZERO, results::add);
-		this.cluster.pass(Duration.ofSeconds(1));
-		assertThat(results).singleElement().isInstanceOf(AcquireResult.Contended.class);
+		assertThat(Contender.joining(this.cluster).ask("orders")).isInstanceOf(AcquireResult.Contended.class);
 	}
 
 	private BreakingNode holdLock() {
 		BreakingNode node = new BreakingNode(this.client.connections().get(0));
-		LockEngine engine = new EngineAssembly(List.of(node), this.client.manager().engine().settings(),
-				this.client.process().clock(), this.client.process(), this.client.process(), this.client.process())
-			.engine();
-		List<AcquireResult> results = new ArrayList<>();
-		engine.acquire(LeaseRequest.of("orders"), Duration.ZERO, results::add);
-		this.cluster.pass(Duration.ofMillis(100));
-		assertThat(results).singleElement().isInstanceOf(AcquireResult.Acquired.class);
+		Contender.withFirstNode(this.cluster, this.client, node).hold("orders");
 		return node;
 	}
 

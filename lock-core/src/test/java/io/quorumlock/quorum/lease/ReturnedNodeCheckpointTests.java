@@ -1,23 +1,13 @@
 package io.quorumlock.quorum.lease;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.function.Consumer;
 
-import io.quorumlock.LeaseRequest;
-import io.quorumlock.node.Answer;
-import io.quorumlock.node.BatchResult;
-import io.quorumlock.node.LeaseNode;
-import io.quorumlock.node.Operation;
-import io.quorumlock.quorum.acquire.AcquireResult;
-import io.quorumlock.quorum.engine.EngineAssembly;
-import io.quorumlock.quorum.engine.LockEngine;
+import io.quorumlock.Checkpoint;
 import io.quorumlock.simulation.Cluster;
 import io.quorumlock.simulation.Cluster.Client;
 import io.quorumlock.simulation.World;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -28,67 +18,45 @@ class ReturnedNodeCheckpointTests {
 
 	private final Client client = this.cluster.client();
 
+	private final UnsteadyNode node = new UnsteadyNode(this.cluster, this.client);
+
+	static Object[][] absencesAndRoundTrips() {
+		return new Object[][] { { 500, 1 }, { 1500, 1 }, { 1500, 20 }, { 3000, 5 }, { 8000, 1 }, { 8000, 20 } };
+	}
+
 	@ParameterizedTest
-	@CsvSource({ "500, 1", "1500, 1", "1500, 20", "3000, 5", "8000, 1", "8000, 20" })
+	@MethodSource("absencesAndRoundTrips")
 	void saveWaitsForTheSessionAndTheVote(int absentMillis, int roundTripMillis) {
-		ReturningNode node = new ReturningNode(Duration.ofMillis(roundTripMillis));
-		LockEngine engine = new EngineAssembly(
-				List.of(node, this.client.connections().get(1), this.client.connections().get(2)),
-				this.client.manager().engine().settings(), this.client.process().clock(), this.client.process(),
-				this.client.process(), this.client.process())
-			.engine();
-		List<AcquireResult> results = new ArrayList<>();
-		engine.acquire(LeaseRequest.of("orders"), Duration.ZERO, results::add);
-		this.cluster.pass(Duration.ofMillis(100));
-		CallerLease lease = ((AcquireResult.Acquired) results.getFirst()).lease();
+		assertSaves(checkpointAfterReturn(absentMillis, roundTripMillis), "42");
+	}
+
+	@ParameterizedTest
+	@MethodSource("absencesAndRoundTrips")
+	void readWaitsForTheSessionAndTheVote(int absentMillis, int roundTripMillis) {
+		var read = checkpointAfterReturn(absentMillis, roundTripMillis).readAsync().toCompletableFuture();
+		this.cluster.pass(Duration.ofSeconds(1));
+		assertThat(read).isCompletedWithValueMatching((saved) -> saved.orElseThrow().text().equals("41"));
+	}
+
+	/** Saves a value without the first node, which then returns in place of the last. */
+	private Checkpoint checkpointAfterReturn(int absentMillis, int roundTripMillis) {
+		this.node.roundTrip = Duration.ofMillis(roundTripMillis);
+		this.node.isBroken = true;
+		Contender holder = Contender.withFirstNode(this.cluster, this.client, this.node);
+		Checkpoint checkpoint = holder.hold("orders").checkpoint("position");
+		assertSaves(checkpoint, "41");
+
 		this.cluster.host(2).crash();
 		this.client.connections().get(2).refuse();
 		this.cluster.pass(Duration.ofMillis(absentMillis));
-
-		node.isBack = true;
-		node.onConnected.run();
-		var saved = lease.checkpoint("position").saveAsync("42", Duration.ofHours(1)).toCompletableFuture();
-		this.cluster.pass(Duration.ofSeconds(1));
-		assertThat(saved).isCompleted();
+		this.node.reconnect();
+		return checkpoint;
 	}
 
-	/** Stands for the first node, and loses every batch until it is back. */
-	private final class ReturningNode implements LeaseNode {
-
-		private final Duration roundTrip;
-
-		private boolean isBack;
-
-		private Runnable onConnected;
-
-		ReturningNode(Duration roundTrip) {
-			this.roundTrip = roundTrip;
-		}
-
-		@Override
-		public String name() {
-			return "node-0";
-		}
-
-		@Override
-		public void onConnected(Runnable listener) {
-			this.onConnected = listener;
-		}
-
-		@Override
-		public void submit(List<Operation> operations, Consumer<BatchResult> result) {
-			Cluster cluster = ReturnedNodeCheckpointTests.this.cluster;
-			Client client = ReturnedNodeCheckpointTests.this.client;
-			BatchResult outcome = this.isBack ? new BatchResult.Answered(cluster.host(0).node().run(operations, 1))
-					: new Answer.Unanswered("connection lost");
-			cluster.world()
-				.schedule(this.roundTrip.toNanos(), () -> client.process().execute(() -> result.accept(outcome)));
-		}
-
-		@Override
-		public void subscribe(String channel, Consumer<String> messages) {
-		}
-
+	private void assertSaves(Checkpoint checkpoint, String text) {
+		var saved = checkpoint.saveAsync(text, Duration.ofHours(1)).toCompletableFuture();
+		this.cluster.pass(Duration.ofMillis(200));
+		assertThat(saved).isCompleted();
 	}
 
 }
