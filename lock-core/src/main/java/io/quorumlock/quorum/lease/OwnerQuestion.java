@@ -37,13 +37,14 @@ record OwnerQuestion(CallerLease caller, Function<SessionId, Operation> operatio
 	}
 
 	/**
-	 * Returns the session that a node has yet to confirm, if there is one. The node
-	 * refuses the request under it, but the poll waits for that answer, and can then ask
-	 * again.
+	 * Returns the session that a node has yet to confirm, if there is one. A poll gives
+	 * up on a node that has not answered lately, unless a request to it is under way. So
+	 * the request is sent under this session, although the node will refuse it. The poll
+	 * then either asks again, or can report why the node has not answered.
 	 */
 	private static @Nullable Session openingSession(QuorumLease lease, int node) {
 		Session session = lease.group().sessions().current(node);
-		return (session != null && session.deadline() == null) ? session : null;
+		return (session != null && !session.isConfirmed()) ? session : null;
 	}
 
 	/** After a hand-off, the next caller of this instance uses the same grants. */

@@ -75,9 +75,14 @@ final class ReleaseSender {
 		}
 	}
 
-	void close(Session session) {
-		close(session, (answer) -> {
-		});
+	/**
+	 * Closes a session, as {@link #close(Session, Consumer)} does.
+	 * @param closed called when the node has confirmed that, or the session has surely
+	 * expired. It may be called more than once
+	 */
+	void closeThen(Session session, Runnable closed) {
+		close(session, surelyOver(), (answer) -> {
+		}, closed);
 	}
 
 	/**
@@ -86,15 +91,23 @@ final class ReleaseSender {
 	 * @param first receives the answer to the first try
 	 */
 	void close(Session session, Consumer<Answer> first) {
-		close(session, this.ticker.nanos() + this.times.surelyOverNanos(), first);
+		close(session, surelyOver(), first, () -> {
+		});
 	}
 
-	private void close(Session session, long over, Consumer<Answer> reply) {
+	private long surelyOver() {
+		return this.ticker.nanos() + this.times.surelyOverNanos();
+	}
+
+	private void close(Session session, long over, Consumer<Answer> reply, Runnable closed) {
 		this.link.send(new Operation.Close(session.id()), (answer) -> {
 			reply.accept(answer);
-			if (hasFailed(answer) && this.ticker.nanos() - over < 0) {
+			if (!(answer instanceof Answer.Missing) || this.ticker.nanos() - over >= 0) {
+				closed.run();
+			}
+			else if (hasFailed(answer)) {
 				this.link.retry(answer, this.times.retryNanos(), () -> close(session, over, (again) -> {
-				}));
+				}, closed));
 			}
 		});
 	}

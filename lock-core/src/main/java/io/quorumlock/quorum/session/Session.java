@@ -45,6 +45,11 @@ public final class Session {
 		return this.deadline;
 	}
 
+	/** Returns whether the node has answered the opening of this session. */
+	public boolean isConfirmed() {
+		return this.deadline != null;
+	}
+
 	/**
 	 * Returns whether this session has ended, so that it is no longer the current session
 	 * on its node.

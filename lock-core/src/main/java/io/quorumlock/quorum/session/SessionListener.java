@@ -24,6 +24,9 @@ public interface SessionListener {
 	 */
 	void renewed(int node, long marginNanos);
 
+	/** Called when the node surely no longer has a session that was abandoned. */
+	void closed(int node);
+
 	/** Called when a renewal was not confirmed. The renewal will be repeated. */
 	void notRenewed(int node);
 

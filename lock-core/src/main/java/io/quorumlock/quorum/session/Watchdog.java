@@ -1,6 +1,8 @@
 package io.quorumlock.quorum.session;
 
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 
 import io.quorumlock.node.Answer;
@@ -83,6 +85,9 @@ final class Watchdog {
 	private final Ticker ticker;
 
 	private final Entropy entropy;
+
+	/** The sessions that were abandoned, and that the node may still have. */
+	private final Set<Session> abandoned = new HashSet<>();
 
 	private @Nullable Session current;
 
@@ -270,6 +275,11 @@ final class Watchdog {
 		return this.current;
 	}
 
+	/** See {@link Sessions#forRepair}. */
+	@Nullable Session forRepair() {
+		return (this.current != null && this.current.isConfirmed() && this.abandoned.isEmpty()) ? this.current : null;
+	}
+
 	@Nullable Session former() {
 		return this.former;
 	}
@@ -416,7 +426,8 @@ final class Watchdog {
 			// unnoticed, opening the same id again would revive its grants.
 			finish(session);
 			if (!(answer instanceof Answer.NotSent)) {
-				this.releases.close(session);
+				this.releases.close(session, (closed) -> {
+				});
 			}
 			this.listener.ended(this.node);
 			tryAgain();
@@ -426,7 +437,12 @@ final class Watchdog {
 	/** Gives up a session whose deadline has passed. */
 	private void abandon(Session session) {
 		finish(session);
-		this.releases.close(session);
+		this.abandoned.add(session);
+		this.releases.closeThen(session, () -> {
+			if (this.abandoned.remove(session)) {
+				this.listener.closed(this.node);
+			}
+		});
 		this.listener.ended(this.node);
 	}
 
