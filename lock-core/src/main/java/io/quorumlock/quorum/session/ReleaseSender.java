@@ -75,14 +75,9 @@ final class ReleaseSender {
 		}
 	}
 
-	/**
-	 * Closes a session, as {@link #close(Session, Consumer)} does.
-	 * @param closed called when the node has confirmed that, or the session has surely
-	 * expired. It may be called more than once
-	 */
-	void closeThen(Session session, Runnable closed) {
-		close(session, surelyOver(), (answer) -> {
-		}, closed);
+	void close(Session session) {
+		close(session, (answer) -> {
+		});
 	}
 
 	/**
@@ -91,23 +86,15 @@ final class ReleaseSender {
 	 * @param first receives the answer to the first try
 	 */
 	void close(Session session, Consumer<Answer> first) {
-		close(session, surelyOver(), first, () -> {
-		});
+		close(session, this.ticker.nanos() + this.times.surelyOverNanos(), first);
 	}
 
-	private long surelyOver() {
-		return this.ticker.nanos() + this.times.surelyOverNanos();
-	}
-
-	private void close(Session session, long over, Consumer<Answer> reply, Runnable closed) {
+	private void close(Session session, long over, Consumer<Answer> reply) {
 		this.link.send(new Operation.Close(session.id()), (answer) -> {
 			reply.accept(answer);
-			if (!(answer instanceof Answer.Missing) || this.ticker.nanos() - over >= 0) {
-				closed.run();
-			}
-			else if (hasFailed(answer)) {
+			if (hasFailed(answer) && this.ticker.nanos() - over < 0) {
 				this.link.retry(answer, this.times.retryNanos(), () -> close(session, over, (again) -> {
-				}, closed));
+				}));
 			}
 		});
 	}

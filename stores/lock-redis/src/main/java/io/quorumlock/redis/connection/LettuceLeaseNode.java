@@ -323,7 +323,8 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 
 	private void shakeHands(Opened opened) {
 		NodeConnection next = new NodeConnection(opened.connection(), this.key, ++this.connections, this.codec,
-				this.settings, this.thread, this.failures, this.lifecycle.log(), this::doubt, this::lost);
+				this.settings, this.thread, this.failures, this.lifecycle.log(), this::doubt,
+				(former, reason) -> lost(former, reason, null));
 		this.candidate = next;
 		next.start(this.name, this.servers, this.login.limit(), this.latest, this.login.hasSentinels())
 			.whenComplete((done, failure) -> whileConnecting(() -> {
@@ -374,10 +375,6 @@ public final class LettuceLeaseNode implements SyncableNode, WitnessNode, AutoCl
 		if (doubtful == this.connection) {
 			connect();
 		}
-	}
-
-	private void lost(NodeConnection former, NodeProblem reason) {
-		lost(former, reason, null);
 	}
 
 	private void lost(NodeConnection former, NodeProblem reason, @Nullable Throwable failure) {
