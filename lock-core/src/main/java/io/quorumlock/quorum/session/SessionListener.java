@@ -24,7 +24,7 @@ public interface SessionListener {
 	 */
 	void renewed(int node, long marginNanos);
 
-	/** Called when the node surely no longer has a session that was abandoned. */
+	/** Called when a node has confirmed the close of an abandoned session. */
 	void closed(int node);
 
 	/** Called when a renewal was not confirmed. The renewal will be repeated. */

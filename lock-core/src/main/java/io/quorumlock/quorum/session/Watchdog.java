@@ -1,8 +1,6 @@
 package io.quorumlock.quorum.session;
 
-import java.util.HashSet;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 
 import io.quorumlock.node.Answer;
@@ -86,10 +84,13 @@ final class Watchdog {
 
 	private final Entropy entropy;
 
-	/** The sessions that were abandoned, and that the node may still have. */
-	private final Set<Session> abandoned = new HashSet<>();
-
 	private @Nullable Session current;
+
+	/**
+	 * The abandoned session whose close the node has yet to confirm. One is enough,
+	 * because no grant is restored under its successors until then.
+	 */
+	private @Nullable Session abandoned;
 
 	/**
 	 * The session that the node lost with its data. Votes under it count until its
@@ -183,6 +184,7 @@ final class Watchdog {
 
 	private void renewed(Session session, Answer answer, Asked asked) {
 		if (answer instanceof Answer.Ok) {
+			closeAbandoned();
 			confirm(session, deadline(session, asked));
 		}
 		else if (answer instanceof Answer.Quarantined) {
@@ -277,7 +279,7 @@ final class Watchdog {
 
 	/** See {@link Sessions#forRepair}. */
 	@Nullable Session forRepair() {
-		return (this.current != null && this.current.isConfirmed() && this.abandoned.isEmpty()) ? this.current : null;
+		return (this.current != null && this.current.isConfirmed() && this.abandoned == null) ? this.current : null;
 	}
 
 	@Nullable Session former() {
@@ -419,6 +421,7 @@ final class Watchdog {
 		}
 		if (answer instanceof Answer.Ok) {
 			session.confirmUntil(deadline(session, asked));
+			closeAbandoned();
 			this.listener.opened(this.node);
 		}
 		else {
@@ -426,8 +429,7 @@ final class Watchdog {
 			// unnoticed, opening the same id again would revive its grants.
 			finish(session);
 			if (!(answer instanceof Answer.NotSent)) {
-				this.releases.close(session, (closed) -> {
-				});
+				this.releases.close(session);
 			}
 			this.listener.ended(this.node);
 			tryAgain();
@@ -437,13 +439,29 @@ final class Watchdog {
 	/** Gives up a session whose deadline has passed. */
 	private void abandon(Session session) {
 		finish(session);
-		this.abandoned.add(session);
-		this.releases.closeThen(session, () -> {
-			if (this.abandoned.remove(session)) {
-				this.listener.closed(this.node);
-			}
-		});
+		if (this.abandoned == null) {
+			this.abandoned = session;
+		}
+		this.releases.close(session, (answer) -> closed(session, answer));
 		this.listener.ended(this.node);
+	}
+
+	/**
+	 * Asks a node that has just answered to close the abandoned session. Time does not
+	 * prove that it has expired, because late renewals may have kept it alive.
+	 */
+	private void closeAbandoned() {
+		Session session = this.abandoned;
+		if (session != null) {
+			this.link.send(new Operation.Close(session.id()), (answer) -> closed(session, answer));
+		}
+	}
+
+	private void closed(Session session, Answer answer) {
+		if (session == this.abandoned && !(answer instanceof Answer.Missing)) {
+			this.abandoned = null;
+			this.listener.closed(this.node);
+		}
 	}
 
 	private void finish(Session session) {

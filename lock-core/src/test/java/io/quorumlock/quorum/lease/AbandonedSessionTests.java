@@ -1,8 +1,10 @@
 package io.quorumlock.quorum.lease;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.quorumlock.node.Answer;
 import io.quorumlock.node.Operation;
 import io.quorumlock.quorum.acquire.AcquireResult;
 import io.quorumlock.quorum.session.Session;
@@ -32,6 +34,8 @@ class AbandonedSessionTests {
 
 	private CallerLease held;
 
+	private Session session;
+
 	@BeforeEach
 	void loseTheRequestAndOutlastTheSession() {
 		this.holder.hold("opens-the-session");
@@ -39,51 +43,74 @@ class AbandonedSessionTests {
 		this.held = this.holder.hold("orders");
 		this.node.isBroken = false;
 		this.node.sticks = Operation.Regrant.class::isInstance;
-		Session session = this.held.lease().group().sessions().current(0);
+		this.session = this.held.lease().group().sessions().current(0);
 		for (int millis = 0; millis < 60_000
-				&& session.deadline().isAhead(this.held.lease().thread().ticker()); millis++) {
+				&& this.session.deadline().isAhead(this.held.lease().thread().ticker()); millis++) {
 			this.cluster.pass(Duration.ofMillis(1));
 		}
 		assertThat(this.node.hasStuckBatch()).isTrue();
 	}
 
 	@ParameterizedTest
-	@ValueSource(ints = { 0, 1, 3, Integer.MAX_VALUE })
+	@ValueSource(ints = { 0, 1, 2, 5 })
 	void lateRequestLeavesTheLockTakenHoweverOftenTheCloseFails(int failures) {
-		AtomicInteger left = new AtomicInteger(failures);
-		this.node.fails = (operation) -> operation instanceof Operation.Close && left.getAndDecrement() > 0;
-		abandonSession();
+		failCloses(failures);
+		returnAndAskForAnotherLock();
 		this.node.deliverStuckBatch();
-		this.cluster.pass(Duration.ofSeconds((failures < 3) ? 0 : 45));
+		this.cluster.pass(Duration.ofSeconds((failures < 5) ? 0 : 45));
+		assertLockOutlastsAnotherNode();
+	}
 
+	@Test
+	void lateRequestLeavesTheLockTakenIfLateRenewalsHaveKeptTheSession() {
+		Operation renewal = new Operation.Renew(this.session.id(), this.held.lease().group().leaseTime().toMillis());
+		for (int round = 0; round < 3; round++) {
+			assertThat(this.cluster.host(0).node().run(List.of(renewal), 1)).containsExactly(new Answer.Ok());
+			this.holder.hold("other").release();
+			this.cluster.pass(Duration.ofSeconds(20));
+		}
+		returnAndAskForAnotherLock();
+		this.node.deliverStuckBatch();
+		assertLockOutlastsAnotherNode();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 1 })
+	void voteIsRestoredAtOnceIfTheCloseSucceedsSoon(int failures) {
+		failCloses(failures);
+		returnAndAskForAnotherLock();
+		assertThat(this.held.lease().voterSet().includes(0)).isTrue();
+	}
+
+	@Test
+	void voteIsRestoredWhenTheNodeAcceptsTheCloseAtLast() {
+		failCloses(Integer.MAX_VALUE);
+		returnAndAskForAnotherLock();
+		this.cluster.pass(Duration.ofMinutes(2));
+		assertThat(this.held.lease().voterSet().includes(0)).isFalse();
+
+		failCloses(0);
+		this.cluster.pass(this.held.lease().group().leaseTime().dividedBy(2));
+		assertThat(this.held.lease().voterSet().includes(0)).isTrue();
+	}
+
+	private void failCloses(int count) {
+		AtomicInteger left = new AtomicInteger(count);
+		this.node.fails = (operation) -> operation instanceof Operation.Close && left.getAndDecrement() > 0;
+	}
+
+	/** Any call for a lock abandons a session whose deadline has passed. */
+	private void returnAndAskForAnotherLock() {
+		this.node.replaceConnection();
+		this.held.lease().group().nodes().link(0).connected();
+		this.holder.hold("other");
+	}
+
+	private void assertLockOutlastsAnotherNode() {
 		this.client.connections().get(1).cut(true);
 		this.cluster.pass(Duration.ofMinutes(2));
 		assertThat(this.held.isHeld()).isTrue();
 		assertThat(Contender.joining(this.cluster).ask("orders")).isInstanceOf(AcquireResult.Contended.class);
-	}
-
-	@Test
-	void voteIsRestoredAtOnceIfTheCloseSucceeds() {
-		abandonSession();
-		assertThat(this.held.lease().voterSet().includes(0)).isTrue();
-	}
-
-	@Test
-	void voteIsRestoredWithTheRepeatedCloseAndNotOnlyWithTheNextRenewal() {
-		this.node.fails = Operation.Close.class::isInstance;
-		abandonSession();
-		assertThat(this.held.lease().voterSet().includes(0)).isFalse();
-
-		this.node.fails = (operation) -> false;
-		this.cluster.pass(this.held.lease().group().leaseTime().dividedBy(12));
-		assertThat(this.held.lease().voterSet().includes(0)).isTrue();
-	}
-
-	/** Any call for a lock abandons a session whose deadline has passed. */
-	private void abandonSession() {
-		this.node.replaceConnection();
-		this.held.lease().group().nodes().link(0).connected();
-		this.holder.hold("other");
 	}
 
 }
