@@ -41,6 +41,8 @@ final class Branch implements AutoCloseable {
 		this.context = new SpringApplicationBuilder(application).sources(Program.beans().toArray(Class<?>[]::new))
 			.web(WebApplicationType.NONE)
 			.properties(TestTimeouts.properties())
+			// Without it, a run waits only three seconds for the control lock of its job
+			.properties("lock.store-timeout=" + TestTimeouts.NODE_TIMEOUT.toSeconds() + "s")
 			.properties("spring.application.name=bank", "spring.datasource.hikari.minimum-idle=2",
 					"lock.restart-guard=0", "lock.fence-wait-time=" + TestTimeouts.LIMIT.toSeconds() + "s",
 					"lock.leader.drain-timeout=" + TestTimeouts.LIMIT.toSeconds() + "s", "lock.leader.cooldown=1ms",
