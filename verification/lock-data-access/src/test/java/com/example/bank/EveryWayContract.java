@@ -68,8 +68,13 @@ abstract class EveryWayContract {
 	abstract String newDatabase();
 
 	@BeforeAll
-	void start() {
+	void startWithOneManager() {
 		this.oneManager = Bank.withOneManager(newDatabase());
+	}
+
+	/** A method of its own, because a slow machine needs minutes to start each bank. */
+	@BeforeAll
+	void startWithTwoManagers() {
 		this.twoManagers = Bank.withTwoManagers(newDatabase(), newDatabase());
 	}
 
